@@ -75,8 +75,8 @@ include(targets.cmake)
 include(profiles.cmake)
 
 foreach(folder text core input engine faults kit services program patterns scenario ledger supervisor findings run
-               reference run_file output presentation editing moves builder challenge lesson experiment fuzz explain
-               exercise export import weak_points web commands)
+               reference run_file output presentation editing experiment analysis builder challenge lesson exercise
+               export import web commands)
   add_subdirectory(sim/${folder})
 endforeach()
 

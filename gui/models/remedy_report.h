@@ -6,7 +6,7 @@
 #include <QJsonObject>
 #include <QStringList>
 
-#include "moves/overrides.h"
+#include "analysis/moves/overrides.h"
 
 namespace orrery::gui {
 

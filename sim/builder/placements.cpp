@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
+#include "analysis/moves/catalogue.h"
 #include "builder/new_fault.h"
 #include "core/value_text.h"
 #include "editing/breaks.h"
-#include "moves/catalogue.h"
 #include "patterns/registry.h"
 
 namespace orrery::gui {

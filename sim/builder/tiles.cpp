@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "analysis/moves/catalogue.h"
 #include "builder/pattern_blocks.h"
-#include "moves/catalogue.h"
 #include "patterns/registry.h"
 
 namespace orrery::gui {

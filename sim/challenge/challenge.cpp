@@ -7,11 +7,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/moves/catalogue.h"
 #include "challenge/offers.h"
 #include "challenge/stage.h"
 #include "challenge/trees.h"
 #include "core/value_text.h"
-#include "moves/catalogue.h"
 #include "scenario/document/check_form.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"

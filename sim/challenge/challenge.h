@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "analysis/moves/move.h"
 #include "experiment/seeds.h"
-#include "moves/move.h"
 #include "scenario/language/language.h"
 #include "scenario/loader.h"
 

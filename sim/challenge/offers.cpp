@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
+#include "analysis/moves/catalogue.h"
 #include "challenge/trees.h"
 #include "core/form.h"
 #include "editing/knob_values.h"
-#include "moves/catalogue.h"
 #include "services/calls/policies.h"
 #include "text/quoted.h"
 

@@ -5,11 +5,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/moves/instances.h"
 #include "challenge/offers.h"
 #include "challenge/trees.h"
 #include "core/value_text.h"
 #include "editing/knob_values.h"
-#include "moves/instances.h"
 #include "run/bounds.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"

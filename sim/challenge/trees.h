@@ -1,7 +1,7 @@
 // Scenarios as YAML trees: how they are changed, loaded and compared.
 #pragma once
 
-#include "moves/overrides.h"
+#include "analysis/moves/overrides.h"
 
 namespace orrery::challenge {
 

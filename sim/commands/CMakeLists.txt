@@ -9,7 +9,8 @@ endfunction()
 # that only orrery-tools links.
 sources_of(common common)
 orrery_library(command_common cold
-  SOURCES ${common} ../exercise/catalog.cpp ../experiment/catalog.cpp ../experiment/seeds.cpp ../fuzz/catalog.cpp
+  SOURCES ${common} ../exercise/catalog.cpp ../experiment/catalog.cpp ../experiment/seeds.cpp
+          ../analysis/fuzz/catalog.cpp
           ../import/catalog.cpp ../lesson/catalog.cpp
   LINKS orrery_run
   PRIVATE_LINKS orrery_run_file ZLIB::ZLIB)

@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
+#include "analysis/fuzz/shrink.h"
 #include "core/check.h"
 #include "exercise/stage_runs.h"
 #include "exercise/wrong_request.h"
-#include "fuzz/shrink.h"
 #include "kit/program_binding.h"
 #include "run/launch.h"
 #include "run/run.h"

@@ -10,11 +10,11 @@
 
 #include <tl/expected.hpp>
 
+#include "analysis/fuzz/shrink.h"
 #include "challenge/design.h"
 #include "exercise/exercise.h"
 #include "exercise/sandbox.h"
 #include "exercise/unpack.h"
-#include "fuzz/shrink.h"
 #include "run/request_name.h"
 #include "run/result.h"
 

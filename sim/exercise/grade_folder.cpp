@@ -8,9 +8,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "analysis/fuzz/example_file.h"
 #include "exercise/grade_report.h"
 #include "exercise/revision.h"
-#include "fuzz/example_file.h"
 #include "input/installation.h"
 #include "kit/program_binding.h"
 #include "output/digest.h"

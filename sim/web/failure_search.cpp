@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/fuzz/parts.h"
 #include "editing/branch_scenario.h"
-#include "fuzz/parts.h"
 #include "input/input_report.h"
 #include "web/handlers.h"
 

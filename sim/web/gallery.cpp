@@ -1,9 +1,9 @@
 // The data of the start screen. The site's build stores it in the page, which then needs no engine to show it.
+#include "analysis/fuzz/catalog.h"
 #include "editing/template_texts.h"
 #include "experiment/catalog.h"
 #include "export/page/tables.h"
 #include "export/page/theme_style.h"
-#include "fuzz/catalog.h"
 #include "input/installation.h"
 #include "presentation/patterns/emblems.h"
 #include "presentation/recorded_batches.h"

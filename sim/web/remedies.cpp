@@ -1,10 +1,10 @@
 // The search for causes and remedies. Each remedy comes with its repaired text and its exported policies.
 #include <algorithm>
 
-#include "explain/explain.h"
+#include "analysis/explain/explain.h"
+#include "analysis/moves/overrides.h"
 #include "export/policy_names.h"
 #include "findings/text.h"
-#include "moves/overrides.h"
 #include "text/json.h"
 #include "web/handlers.h"
 

@@ -1,6 +1,6 @@
 // `orrery weak-points` for the page.
-#include "weak_points/report_json.h"
-#include "weak_points/search.h"
+#include "analysis/weak_points/report_json.h"
+#include "analysis/weak_points/search.h"
 #include "web/handlers.h"
 
 namespace orrery::web {

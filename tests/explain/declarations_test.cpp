@@ -4,7 +4,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "explain/explain.h"
+#include "analysis/explain/explain.h"
 #include "kit/phrase_text.h"
 #include "patterns/registry.h"
 #include "services/calls/policies.h"

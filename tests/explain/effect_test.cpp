@@ -1,4 +1,4 @@
-#include "explain/effect.h"
+#include "analysis/explain/effect.h"
 
 #include <catch2/catch.hpp>
 

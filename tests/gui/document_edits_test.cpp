@@ -8,6 +8,7 @@
 
 #include <catch2/catch.hpp>
 
+#include "analysis/moves/catalogue.h"
 #include "builder/pattern_blocks.h"
 #include "builder/references.h"
 #include "editing/branch_scenario.h"
@@ -20,7 +21,6 @@
 #include "models/timeline_edits.h"
 #include "models/variant_edit.h"
 #include "models/variations.h"
-#include "moves/catalogue.h"
 #include "patterns/registry.h"
 #include "presentation/marks.h"
 #include "reference/starters.h"

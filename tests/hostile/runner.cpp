@@ -14,9 +14,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "analysis/fuzz/child.h"
+#include "analysis/fuzz/recovery.h"
 #include "engine/world.h"
-#include "fuzz/child.h"
-#include "fuzz/recovery.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"

@@ -1,4 +1,4 @@
-#include "moves/catalogue.h"
+#include "analysis/moves/catalogue.h"
 
 #include <filesystem>
 

@@ -1,4 +1,4 @@
-#include "moves/overrides.h"
+#include "analysis/moves/overrides.h"
 
 #include <random>
 
@@ -6,8 +6,8 @@
 #include <fmt/ranges.h>
 #include <catch2/catch.hpp>
 
+#include "analysis/moves/catalogue.h"
 #include "editing/yaml_patch.h"
-#include "moves/catalogue.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/document/yaml_nodes.h"

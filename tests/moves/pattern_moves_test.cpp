@@ -1,7 +1,7 @@
 // The moves that add groups. Each system in patterns/ misses its goals until the move is made.
 #include <catch2/catch.hpp>
 
-#include "moves/catalogue.h"
+#include "analysis/moves/catalogue.h"
 #include "run/launch.h"
 #include "run/outcome.h"
 #include "run/run.h"

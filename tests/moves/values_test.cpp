@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "moves/catalogue.h"
-#include "moves/site.h"
+#include "analysis/moves/catalogue.h"
+#include "analysis/moves/site.h"
 #include "run/launch.h"
 #include "run/run.h"
 

@@ -10,7 +10,7 @@
 
 #include <fmt/format.h>
 
-#include "fuzz/search.h"
+#include "analysis/fuzz/search.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "support/locations.h"

@@ -8,7 +8,7 @@
 
 #include <tl/expected.hpp>
 
-#include "fuzz/shrink.h"
+#include "analysis/fuzz/shrink.h"
 #include "planted/bugs.h"
 
 namespace orrery::planted {

@@ -10,13 +10,13 @@ LAYERS = """text core input faults kit services/protocol services/data services/
     services/events services/coordination services/election services/database services/deployment services/metrics
     program patterns scenario engine ledger supervisor
     findings run reference run_file commands/common output commands/dispatch commands/first
-    presentation editing moves builder
-    challenge lesson experiment fuzz explain exercise export import weak_points web site commands""".split()
+    presentation editing experiment analysis/moves analysis/fuzz analysis/trials analysis/explain analysis/weak_points
+    builder challenge lesson exercise export import web site commands""".split()
 # What the program `orrery` has of the commands: the table, every declaration, and the bodies of these folders.
 FIRST = re.compile(r"commands/((describe|help|inspect|run|script|validate)/|(table|command_line|main)\."
                    r"|\w+/command_\w+\.h|documents/documents\.h)")
 # The program `orrery` links these files of higher folders, so they belong to the layer commands/common.
-CATALOGS = re.compile(r"(lesson|experiment|fuzz|exercise|export|import)/catalog\.|experiment/seeds\.")
+CATALOGS = re.compile(r"(lesson|experiment|analysis/fuzz|exercise|export|import)/catalog\.|experiment/seeds\.")
 # A move is declared beside its pattern and may know its kinds and settings, but it belongs to the layer moves.
 MOVES = re.compile(r"(sim/)?(patterns|services)/\w+/(\w+_)?moves\.cpp")
 # What generic code may include of the patterns.
@@ -44,7 +44,7 @@ def layer_of(path):
     if FIRST.match(path):
         return LAYERS.index("commands/first")
     if MOVES.match(path):
-        return LAYERS.index("moves")
+        return LAYERS.index("analysis/moves")
     return next((i for i, layer in enumerate(LAYERS) if path.startswith(layer + "/")), len(LAYERS))
 
 
@@ -134,8 +134,8 @@ class Layers(unittest.TestCase):
             ("sim/patterns/cqrs/x.cpp", '#include "patterns/registry.h"'),
             ("sim/services/data/x.cpp", '#include "services/calls/caller.h"'),
             ("sim/services/x.cpp", ""),
-            ("sim/services/calls/x.cpp", '#include "moves/move.h"'),
-            ("sim/services/calls/moves.cpp", '#include "explain/explain.h"'),
+            ("sim/services/calls/x.cpp", '#include "analysis/moves/move.h"'),
+            ("sim/services/calls/moves.cpp", '#include "analysis/explain/explain.h"'),
             ("sim/run/x.cpp", '#include "patterns/cqrs/relay.h"'),
             ("gui/models/x.cpp", '#include "patterns/key_space.h"'),
             ("sim/run/x.cpp", "#include <simgrid/s4u.hpp>"),

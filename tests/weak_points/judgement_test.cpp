@@ -1,4 +1,4 @@
-#include "weak_points/judgement.h"
+#include "analysis/weak_points/judgement.h"
 
 #include <catch2/catch.hpp>
 

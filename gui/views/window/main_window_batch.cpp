@@ -6,10 +6,10 @@
 #include <QProgressBar>
 #include <QStackedWidget>
 
+#include "analysis/moves/overrides.h"
 #include "experiment/planning/measures.h"
 #include "experiment/tuning/tuning_text.h"
 #include "models/qt_text.h"
-#include "moves/overrides.h"
 #include "presenters/branches.h"
 #include "presenters/program_choices.h"
 #include "views/common/failure_note.h"

@@ -9,8 +9,8 @@
 #include <QTextDocument>
 #include <QTimer>
 
+#include "analysis/moves/overrides.h"
 #include "models/qt_text.h"
-#include "moves/overrides.h"
 #include "presenters/branches.h"
 #include "text/quoted.h"
 #include "views/common/actions.h"

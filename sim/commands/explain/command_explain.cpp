@@ -6,12 +6,12 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include "analysis/explain/explain.h"
 #include "commands/common/loading.h"
 #include "commands/common/progress_line.h"
 #include "commands/explain/explain_apply.h"
 #include "commands/explain/explain_text.h"
 #include "commands/explain/live_text.h"
-#include "explain/explain.h"
 #include "export/changed_policies.h"
 #include "kit/program_binding.h"
 #include "output/interrupt.h"

@@ -5,7 +5,7 @@
 
 #include <tl/expected.hpp>
 
-#include "moves/overrides.h"
+#include "analysis/moves/overrides.h"
 
 namespace orrery::cli {
 

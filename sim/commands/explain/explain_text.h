@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "explain/explain.h"
+#include "analysis/explain/explain.h"
 #include "run/terminal.h"
 
 namespace orrery::cli {

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/fuzz/parts.h"
 #include "commands/common/loading.h"
 #include "commands/fuzz/command_shrink.h"
 #include "commands/fuzz/fuzz_output.h"
@@ -16,7 +17,6 @@
 #include "experiment/inputs.h"
 #include "experiment/report/report.h"
 #include "experiment/storage/stored_levels.h"
-#include "fuzz/parts.h"
 #include "kit/program_binding.h"
 #include "output/digest.h"
 #include "output/interrupt.h"

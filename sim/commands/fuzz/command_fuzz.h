@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
+#include "analysis/fuzz/catalog.h"
 #include "commands/dispatch/shared_options.h"
 #include "core/value_text.h"
 #include "experiment/seeds.h"
-#include "fuzz/catalog.h"
 
 namespace orrery::cli {
 

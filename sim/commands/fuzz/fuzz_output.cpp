@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "analysis/fuzz/example_file.h"
 #include "experiment/report/report.h"
-#include "fuzz/example_file.h"
 #include "kit/program_binding.h"
 #include "output/interrupt.h"
 #include "text/json.h"

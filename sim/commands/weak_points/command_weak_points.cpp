@@ -5,6 +5,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "analysis/weak_points/report_json.h"
+#include "analysis/weak_points/search.h"
+#include "analysis/weak_points/wording.h"
 #include "commands/common/loading.h"
 #include "commands/common/progress_line.h"
 #include "input/input_report.h"
@@ -14,9 +17,6 @@
 #include "run/text_table.h"
 #include "text/json.h"
 #include "text/shell_word.h"
-#include "weak_points/report_json.h"
-#include "weak_points/search.h"
-#include "weak_points/wording.h"
 
 namespace orrery::cli {
 

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "analysis/moves/instances.h"
 #include "core/value_text.h"
-#include "moves/instances.h"
 
 namespace orrery::moves {
 

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
+#include "analysis/moves/rewiring.h"
+#include "analysis/moves/site.h"
 #include "kit/store_operations.h"
-#include "moves/rewiring.h"
-#include "moves/site.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 

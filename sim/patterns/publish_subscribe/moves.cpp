@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
+#include "analysis/moves/rewiring.h"
+#include "analysis/moves/site.h"
 #include "core/value_text.h"
 #include "kit/store_operations.h"
-#include "moves/rewiring.h"
-#include "moves/site.h"
 #include "scenario/document/yaml_nodes.h"
 #include "services/data/machines.h"
 

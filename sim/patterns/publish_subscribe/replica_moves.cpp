@@ -1,7 +1,7 @@
 // Synchronous replication for a Kafka broker, which its producers must ask for.
 #include <algorithm>
 
-#include "moves/draft.h"
+#include "analysis/moves/draft.h"
 
 namespace orrery::moves {
 

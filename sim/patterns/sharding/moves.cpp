@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "moves/rewiring.h"
-#include "moves/site.h"
+#include "analysis/moves/rewiring.h"
+#include "analysis/moves/site.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/faults/read_faults.h"

@@ -1,5 +1,5 @@
 // The moves that keep a backfill from starving the requests and the standbys.
-#include "moves/draft.h"
+#include "analysis/moves/draft.h"
 #include "patterns/strangler_fig/systems.h"
 
 namespace orrery::moves {

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "analysis/moves/draft.h"
 #include "kit/store_operations.h"
-#include "moves/draft.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
 #include "text/quoted.h"

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "analysis/moves/instances.h"
 #include "core/value_text.h"
-#include "moves/instances.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
 

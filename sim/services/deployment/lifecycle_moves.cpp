@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
+#include "analysis/moves/instances.h"
+#include "analysis/moves/traffic.h"
 #include "core/value_text.h"
-#include "moves/instances.h"
-#include "moves/traffic.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/settings.h"
 #include "services/deployment/deployment_settings.h"

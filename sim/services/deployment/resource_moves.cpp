@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "moves/instances.h"
+#include "analysis/moves/instances.h"
 #include "scenario/language/settings.h"
 #include "services/deployment/autoscale_settings.h"
 #include "services/deployment/deployment_settings.h"

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "analysis/moves/instances.h"
 #include "core/value_text.h"
-#include "moves/instances.h"
 #include "run/name_list.h"
 
 namespace orrery::moves {

@@ -3,7 +3,7 @@
 
 #include <fmt/ranges.h>
 
-#include "moves/instances.h"
+#include "analysis/moves/instances.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
 #include "scenario/system/regions.h"

@@ -23,7 +23,7 @@
  */
 
 /**
- * As in explain/explain.h. It has either the repaired `text`, or the `error` that prevents it.
+ * As in analysis/explain/explain.h. It has either the repaired `text`, or the `error` that prevents it.
  * @typedef {{name: string, detail: string, figures: string, left: number, price: string, lesson: string,
  *   seeds_helped: number, seeds: number, overrides: Override[], text?: string, error?: string,
  *   exports: {label: string, file: string, text: string}[]}} Remedy

@@ -7,7 +7,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "moves/catalogue.h"
+#include "analysis/moves/catalogue.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/language/settings.h"

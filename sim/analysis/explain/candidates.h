@@ -1,0 +1,43 @@
+// The changes that may reduce a harm: the catalogue's moves, and the safer values that settings declare.
+#pragma once
+
+#include <cctype>
+
+#include "analysis/explain/evidence.h"
+#include "analysis/explain/reruns.h"
+
+namespace orrery::explain {
+
+struct Candidate : moves::Change {
+  std::string name = {};                // the same at every place: "Bulkhead", "Shorter session"
+  std::string group = {}, target = {};  // its place; both are empty for a setting of a fault
+  const moves::Move* move = nullptr;    // nullptr for a single setting
+  moves::Move::Type type = moves::Move::Type::setting;
+  unsigned bears_on = 0;           // of a setting
+  std::string replaces = {};       // of a setting, as in RunFinding::setting
+  bool is_adjustment = false;      // of a number or duration that the group already has
+  bool is_chosen = false;          // it changes a value that the user chose in place of a default
+  bool is_defect = false;          // it sets a share of failures to 0%, and so tests a cause instead of a remedy
+  std::string_view drawback = {};  // of a setting, if a run may not show it
+
+  bool is_capacity() const { return type == moves::Move::Type::capacity; }
+  bool is_blamed_by(const RunFinding& finding) const {
+    return !replaces.empty() && replaces == finding.setting && group == finding.blamed;
+  }
+};
+
+inline std::string capitalised(std::string text) {
+  if (!text.empty()) text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
+  return text;
+}
+
+// In setting_candidates.cpp.
+std::vector<Candidate> setting_candidates(const Scenario& scenario);
+// The timers of a section must keep their order. This changes the others in proportion to an adjusted one.
+Candidate with_section_scaled(Candidate adjustment, const Scenario& scenario);
+
+// Those that the finding suggests, the most promising first. Each sort of change comes once before any comes again.
+std::vector<Candidate> candidates_for(const RunFinding& finding, const Scenario& scenario, const RunResult& result,
+                                      const moves::Figures& figures);
+
+}  // namespace orrery::explain

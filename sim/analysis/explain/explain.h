@@ -1,0 +1,95 @@
+// Tests the causes of a run's findings, and remedies for them, by repeating the run with one thing changed.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "analysis/explain/assumptions.h"
+#include "analysis/moves/overrides.h"
+#include "findings/finding.h"
+#include "run/launch.h"
+#include "run/outcome.h"
+#include "scenario/loader.h"
+
+namespace orrery::explain {
+
+using moves::Overrides;
+
+struct Line {
+  enum class Type : std::uint8_t { cause, how, helps, no_help, note };
+  Type type = Type::note;
+  std::string text;  // complete, with its figure: "the slowdown of psp. Without it: none"
+
+  // Of the rerun that shows it, if there is one. The overrides follow those of the request, at the report's seed.
+  Overrides overrides = {};
+  std::string option = {};               // the same for a shell: "--set system.api.workers=96"
+  std::optional<double> amount = {};     // in that run, in the finding's period; of slow requests, their p90
+  std::vector<std::string> faults = {};  // of a cause: the ids of those removed, or "nemesis"
+  std::vector<std::string> adds = {};    // of a remedy: each harm that it adds or worsens, in words; not in `text`
+};
+inline constexpr std::string_view kLineLabels[] = {"cause", "how", "helps", "no help", "note"};
+
+struct Explained {
+  RunFinding finding;
+  std::string text;  // "233 of 4,260 requests from web failed, from 11.4 s to 19.6 s"
+  std::vector<Line> lines = {};
+  std::optional<std::size_t> follows = {};  // the position of a more severe finding with the same cause
+};
+
+// Up to three moves that improve the outcome of the whole system. Reruns at other seeds have confirmed it.
+struct Remedy {
+  std::string name;                     // "Circuit breaker and fallback"
+  std::string detail;                   // "A timeout of 150 ms on eta → maps"
+  std::string figures = {};             // "716 → 0 failed"
+  double left = 0;                      // the share of that harm which remains, from 0 to 1
+  std::string price = {};               // "9% of answers were degraded"; never empty
+  std::string lesson = {};              // as in moves::Move; may be empty
+  int seeds_helped = 0, seeds = 0;      // of the seeds that did not choose it
+  std::vector<std::string> moves = {};  // their ids; "setting" for a single setting
+  Overrides overrides = {};             // as in Line
+  std::string option = {};
+  RunOutcome before = {}, after = {};  // at the report's seed
+};
+
+struct Report {
+  std::string scenario, variant;
+  std::uint64_t seed = 1;
+  std::vector<Explained> findings = {};    // the most severe first; empty if nothing went wrong
+  std::vector<Remedy> remedies = {};       // at most three, the best first
+  std::vector<std::string> rejected = {};  // the changes that were tried and did not help
+  std::size_t runs = 0;
+  bool is_cut_short = false;  // by the limit on runs, or by cancellation
+  std::string summary = {};   // closing sentences, never empty: the number of runs, or that nothing went wrong
+  Assumptions assumed = {};   // those on the path of the first finding come first
+};
+
+struct Request {
+  LoadOptions load = {};                   // without a variant, the first in which something goes wrong
+  std::optional<std::uint64_t> seed = {};  // otherwise the scenario's
+  unsigned jobs = 1;                       // does not affect the report
+  std::size_t runs_max = 200;              // at least 1
+  bool seeks_remedies = true;
+  // Called after each run. `planned` grows as the search goes on. Returning false cancels it.
+  std::function<bool(std::size_t done, std::size_t planned)> on_progress = {};
+  // Called when the causes are known, and after each confirmed remedy. Later remedies can displace earlier ones.
+  std::function<void(const Report& so_far)> on_result = {};
+  bool (*is_cancelled)() = nullptr;  // as for launch_all
+};
+
+// Blocks until the report is complete. An invalid scenario gives RunError::Kind::input with the text to show.
+tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const Request& request);
+
+// {scenario, variant, seed, runs, cut_short, summary, findings: [{kind, subject, evidence, part, amount, text, lines:
+// [{type, label, text, overrides: [{path, value}], option, amount (or null), faults, adds}]}]}. `type` is the
+// enumerator's name. It also has rejected: [text], and remedies: [{name, detail, figures, left, price, lesson,
+// seeds_helped, seeds, moves, overrides, option, before, after}], and assumed (assumptions.h).
+std::string report_json(const Report& report);
+
+}  // namespace orrery::explain

@@ -1,0 +1,196 @@
+// Puts plans into words: a remedy's name, its figures and its price.
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/ranges.h>
+
+#include "analysis/explain/plans.h"
+#include "analysis/explain/premises.h"
+#include "findings/text.h"
+#include "kit/captions.h"
+#include "patterns/registry.h"
+#include "run/goals.h"
+
+namespace orrery::explain {
+
+namespace {
+
+constexpr std::size_t kFiguresTold = 2;
+constexpr double kSlower = 1.5;  // a p99 latency that grows by less can be chance
+
+std::string name_of(const Changes& changes) {
+  std::vector<std::string> names;
+  for (const Candidate& change : changes)
+    if (std::ranges::count(names, change.name) == 0) names.push_back(change.name);
+  return fmt::to_string(fmt::join(names, " + "));
+}
+
+bool includes_unanswered(Cost cost, const RunOutcome& before, const RunOutcome& after) {
+  return cost == Cost::failed && before.unanswered + after.unanswered > 0;
+}
+
+std::string longest_wait_text(const Effect& effect) {
+  return short_figure(MetricUnit::duration, static_cast<double>(effect.outcome.longest_wait.nanoseconds()));
+}
+
+// The requests and the data of the whole system come first. Other harms are told as their findings measure them.
+void add_figures(Remedy& remedy, const Plan& plan, const Plans& plans, const std::vector<Inquiry>& inquiries) {
+  std::vector<std::string> figures;
+  const auto add = [&](double left, std::string text) {
+    if (figures.empty()) remedy.left = std::clamp(left, 0.0, 1.0);
+    if (figures.size() < kFiguresTold) figures.push_back(std::move(text));
+  };
+  std::set<Cost> told;
+  for (std::size_t i = 0; i < inquiries.size(); ++i) {
+    const Inquiry& inquiry = inquiries[i];
+    const Cost cost = rank_of(inquiry.finding);
+    if (plans.share_left(plan, i) > kReduced ||
+        (cost > Cost::job_runs && !figures.empty() && (inquiry.is_secondary || *told.begin() <= Cost::job_runs)) ||
+        !told.insert(cost).second)
+      continue;
+    const double before = remedy.before[cost], after = remedy.after[cost];
+    if (cost == Cost::late && after > kNearlyGone * before && weight_of_waits(plans.original(), plan.effect) < 1)
+      add(remedy.after.longest_wait.seconds() / remedy.before.longest_wait.seconds(),
+          fmt::format("longest wait {} → {}", longest_wait_text(plans.original()), longest_wait_text(plan.effect)));
+    else if (after < before && (cost == Cost::damaged || counts_requests(cost)))
+      add(after / before, fmt::format("{} → {} {}{}", cost_figure(remedy.before, cost), cost_figure(remedy.after, cost),
+                                      cost == Cost::damaged ? "data errors" : cost_name(cost),
+                                      includes_unanswered(cost, remedy.before, remedy.after) ? " or unanswered" : ""));
+    else
+      add(plans.share_left(plan, i), change_text(inquiry, plan.effect.findings[i].amount));
+  }
+  remedy.figures = fmt::to_string(fmt::join(figures, ", "));
+}
+
+// What the change makes worse in one pair of runs. A client that is slow throughout has no late requests.
+std::vector<std::string> slower_clients(const RunResult& original, const RunResult& changed, const Reruns& reruns) {
+  std::vector<std::string> texts;
+  for (std::size_t i = reruns.gauge_count(); i < std::min(changed.told.size(), original.told.size()); ++i) {
+    const MetricFinding& told = changed.told[i];
+    if (told.name == "instances") break;
+    const MetricUnit unit = find_metric(told.name)->unit;
+    const double now = told.figure.value_or(0), before = original.told[i].figure.value_or(0);
+    const bool is_latency = unit == MetricUnit::duration;
+    if (before > 0 && (is_latency ? now > kSlower * before : now < (1 - kNearlyGone) * before))
+      texts.push_back(fmt::format("the {} of {} is {} instead of {}", is_latency ? "p99 latency" : "throughput",
+                                  told.of, short_figure(unit, now), short_figure(unit, before)));
+  }
+  return texts;
+}
+
+// It is rounded to a tenth. Only the instances of autoscaled groups are measured.
+double mean_instances(const GroupSpec& group, const RunResult& result) {
+  for (const MetricFinding& told : result.told)
+    if (told.name == "instances" && told.of == group.name) return std::round(10 * told.figure.value_or(0)) / 10;
+  return static_cast<double>(group.count());
+}
+
+// `workers` were added at the start. An autoscaled group is priced by the instances that it ran instead.
+void add_capacity(std::vector<std::string>& texts, const Trial& trial, double workers, const Reruns& reruns) {
+  const RunResult& result = *reruns.result(trial);
+  for (const MetricFinding& told : result.told) {
+    const GroupSpec* original = told.name == "instances" ? reruns.system().find(told.of) : nullptr;
+    if (original == nullptr) continue;
+    const double before = mean_instances(*original, *reruns.result()), now = mean_instances(*original, result);
+    if (now > before)
+      texts.push_back(fmt::format("{} has {} instances on average instead of {}", told.of, now, before));
+    const Scenario changed = reruns.load(trial).value();
+    const GroupSpec& group = *system_of(changed.groups.front().values).find(told.of);
+    workers -= (static_cast<double>(group.count()) - static_cast<double>(original->count())) *
+               static_cast<double>(group.values.has("workers") ? group.values.integer("workers") : 1);
+  }
+  if (workers > 0 && !is_unlimited(static_cast<std::int64_t>(workers)))
+    texts.push_back(fmt::format("{} more worker{}", workers_figure(workers), workers == 1 ? "" : "s"));
+}
+
+// Everything that the plan's run has measured to be worse, the most severe first.
+std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, const Reruns& reruns) {
+  const RunResult &original = *reruns.result(), &changed = *reruns.result({overrides_of(plan.changes)});
+  const RunOutcome &before = plans.original().outcome, &after = plan.effect.outcome;
+  std::vector<std::string> texts;
+  for (const Cost cost : kCosts) {
+    // A cost that is new is worth telling, however small it is.
+    const std::string was = cost_figure(before, cost);
+    const bool is_new = before[cost] == 0 && after[cost] > 0;
+    if (!is_new && (trend_of(cost, before, after) != Trend::worse || was == cost_figure(after, cost))) continue;
+    texts.push_back(cost_text(after, cost));
+    if (includes_unanswered(cost, before, after)) texts.back() += " or stayed unanswered";
+    if (before[cost] > 0) texts.back() += fmt::format(" instead of {}", was);
+  }
+  add_capacity(texts, {overrides_of(plan.changes)}, after.capacity - before.capacity, reruns);
+  for (const RunFinding& found : changed.findings) {
+    const Expectation* missed = expectation_of(found, reruns.scenario());
+    const bool is_beyond_outcome =
+        missed != nullptr ? is_goal(*missed) && missed->variant.empty()
+                          : is_notable(found) &&
+                                (found.is_minor ? after[Cost::redelivered] == 0 : found.evidence == "data_set_aside");
+    if (is_beyond_outcome && found.part <= 1 && whole_harm(found, original.findings).amount == 0)
+      texts.push_back(harm_text(whole_harm(found, changed.findings)));
+  }
+  if (after[Cost::late] <= before[Cost::late])
+    if (const auto slower = slower_clients(original, changed, reruns); !slower.empty()) texts.push_back(slower.front());
+  for (const std::string& caveat : changed.unmodelled)
+    if (std::ranges::count(original.unmodelled, caveat) == 0) texts.push_back(caveat);
+  const auto is_open = [](const ExpectationFinding& one) { return one.finding.verdict == Verdict::undecided; };
+  if (verdict_of(changed) == Verdict::undecided && verdict_of(original) != Verdict::undecided &&
+      std::ranges::none_of(original.expectations, is_open))
+    texts.emplace_back("the run's verdict is undecided");
+  return texts;
+}
+
+Remedy remedy_of(const Plan& plan, const Plans& plans, const std::vector<Inquiry>& inquiries, const Reruns& reruns) {
+  // A setting's name keeps its case.
+  const std::string detail = detail_of(plan.changes);
+  Remedy remedy{name_of(plan.changes), plan.changes.front().move != nullptr ? capitalised(detail) : detail};
+  const Confirmation confirmation = plan.confirmation.value_or(Confirmation());
+  remedy.seeds_helped = confirmation.helped;
+  remedy.seeds = confirmation.seeds;
+  remedy.overrides = overrides_of(plan.changes);
+  remedy.option = option_of(remedy.overrides);
+  remedy.before = plans.original().outcome;
+  remedy.after = plan.effect.outcome;
+  add_figures(remedy, plan, plans, inquiries);
+  std::vector<std::string> price = measured_price(plan, plans, reruns);
+  for (const Candidate& change : plan.changes) {
+    remedy.moves.emplace_back(change.move != nullptr ? change.move->id : "setting");
+    if (price.empty() && !change.drawback.empty()) price.emplace_back(change.drawback);
+    if (change.move == nullptr) continue;
+    if (remedy.lesson.empty()) remedy.lesson = change.move->lesson;
+    if (price.size() < kFiguresTold && std::ranges::count(price, change.move->drawback) == 0)
+      price.emplace_back(change.move->drawback);
+  }
+  const Scenario changed = reruns.load({remedy.overrides}).value();
+  for (std::string& premise : premises_of(reruns.system(), system_of(changed.groups.front().values)))
+    price.push_back(std::move(premise));
+  remedy.price = price.empty() ? "none showed in this run" : fmt::to_string(fmt::join(price, "; "));
+  return remedy;
+}
+
+std::string rejection_text(const Plan& plan) {
+  std::string why = "it changes little";
+  if (plan.decision && !is_better(plan.decision)) why = cost_text(plan.effect.outcome, plan.decision->cost);
+  if (plan.confirmation) why = plan.confirmation->objection;
+  return fmt::format("{}: {}", detail_of(plan.changes), why);
+}
+
+}  // namespace
+
+void report_plans(const Plans& plans, const std::vector<Inquiry>& inquiries, const Reruns& reruns, Report& report) {
+  report.findings.assign(inquiries.begin(), inquiries.end());
+  report.remedies.clear();
+  for (const Plan* plan : plans.chosen(true)) {
+    const Remedy& remedy = report.remedies.emplace_back(remedy_of(*plan, plans, inquiries, reruns));
+    for (std::size_t i = 0; i < inquiries.size(); ++i) {
+      if (plans.share_left(*plan, i) > kReduced) continue;
+      Line line = rerun_line(Line::Type::helps, detail_of(plan->changes), inquiries[i], remedy.overrides, reruns);
+      line.adds = measured_price(*plan, plans, reruns);
+      report.findings[i].lines.push_back(std::move(line));
+    }
+  }
+  report.rejected.clear();
+  for (const Plan& plan : plans.all())
+    if (plan.is_refuted() || (plan.changes.size() == 1 && !plans.helps(plan)))
+      report.rejected.push_back(rejection_text(plan));
+}
+
+}  // namespace orrery::explain

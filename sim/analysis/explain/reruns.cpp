@@ -1,0 +1,229 @@
+#include "analysis/explain/reruns.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "analysis/explain/inquiry.h"
+#include "analysis/moves/figures.h"
+#include "findings/text.h"
+#include "kit/captions.h"
+#include "patterns/presets.h"
+#include "patterns/registry.h"
+#include "run/run.h"
+#include "text/shell_word.h"
+
+namespace orrery::explain {
+
+namespace {
+
+std::string key_of(const Trial& trial) { return fmt::format("{} {}", trial.seed_offset, option_of(trial.overrides)); }
+
+Finding check_in(const RunFinding& missed, const RunResult& result) {
+  Finding worst;
+  for (const ExpectationFinding& one : result.expectations)
+    if (one.claim == missed.evidence && (worst.figure.empty() || one.finding.verdict != Verdict::held))
+      worst = one.finding;
+  return worst;
+}
+
+MetricUnit unit_of(const RunFinding& finding) {
+  const bool is_count =
+      finding.kind == Harm::violation || finding.kind == Harm::unavailable || !finding.profile.empty();
+  return is_count ? MetricUnit::count : find_metric(finding.evidence)->unit;
+}
+
+std::string outcome_text(const Inquiry& inquiry, const RunResult& result) {
+  const RunFinding& finding = inquiry.finding;
+  if (finding.kind == Harm::missed_expectation) {
+    const Finding check = check_in(finding, result);
+    return fmt::format("{}, {}", verdict_text(check.verdict), check.figure);
+  }
+  const double amount = amount_in(inquiry, &result);
+  if (!is_measured(inquiry, result)) return "not measured";
+  const MetricUnit unit = unit_of(finding);
+  const std::string now = short_figure(unit, amount), before = short_figure(unit, inquiry.amount);
+  const std::string fate = finding.kind == Harm::lost_data                                      ? " lost"
+                           : finding.kind == Harm::repeated_data                                ? " repeated"
+                           : finding.kind == Harm::overdue_requests                             ? " slow"
+                           : finding.kind == Harm::failed_requests && finding.counts_requests() ? " failed"
+                                                                                                : "";
+  std::string text = amount == 0     ? "none" + fate
+                     : now == before ? "still " + now + fate
+                                     : now + fate + " instead of " + before;
+  if (finding.kind == Harm::high_latency) return text + " (p90 latency in this period)";
+  if (finding.part > 0 && !finding.profile.empty()) return text + " in this incident";
+  return finding.covers(Instant::start()) && finding.covers(result.end) ? text : text + " in this period";
+}
+
+}  // namespace
+
+std::string option_of(const Overrides& overrides) {
+  std::string text;
+  for (const auto& [path, value] : overrides)
+    text += fmt::format("{}--set {}", text.empty() ? "" : " ", shell_word(fmt::format("{}={}", path, value)));
+  return text;
+}
+
+Overrides followed_by(Overrides first, const Overrides& second) {
+  for (const auto& one : second)
+    if (std::ranges::count(first, one) == 0) first.push_back(one);
+  return first;
+}
+
+bool is_within(std::string_view path, std::string_view section) {
+  return path.starts_with(section) && path.substr(section.size()).starts_with('.');
+}
+
+Expectation probe_of(std::string_view metric, std::string_view statistic, const GroupSpec& group) {
+  Expectation probe;
+  probe.kind = ExpectationKind::metric;
+  probe.subject = metric;
+  probe.statistic = statistic;
+  probe.of.emplace().group = group.name;
+  return probe;
+}
+
+RunBody Reruns::body_of(const Trial& trial) const {
+  return [this, &trial] {
+    const Scenario changed = load(trial).value();
+    Outline outline;
+    outline.sentence.figures = gauges_;
+    // Findings cover the warm-up too.
+    for (Expectation& gauge : outline.sentence.figures)
+      if (!gauge.during && changed.warm_up > Duration()) gauge.during.emplace().end.offset = changed.run_for;
+    for (const GroupSpec& group : system().groups())
+      if (group.kind->has_operations)
+        for (const auto& [metric, statistic] : {std::pair("throughput", ""), std::pair("latency", "p99")})
+          outline.sentence.figures.push_back(probe_of(metric, statistic, group));
+    for (const GroupSpec& group : system_of(changed.groups.front().values).groups())
+      if (group.values.has("deployment.autoscale"))
+        outline.sentence.figures.push_back(probe_of("instances", "", group));
+    if (request_.seeks_remedies && trial.seed_offset == 0 && trial.overrides == without_faults(scenario_))
+      std::ranges::copy(moves::figure_probes(changed), std::back_inserter(outline.sentence.figures));
+    RunRequest request;
+    request.seed = report_.seed + trial.seed_offset;
+    request.outline = &outline;
+    if (changed.run_for <= kWriteHistoryMax) request.detail = RunDetail::findings;
+    auto result = run_scenario(changed, request);
+    if (result) result->story.clear();
+    return result;
+  };
+}
+
+tl::expected<Scenario, Diagnostics> Reruns::load(const Trial& trial) const {
+  LoadOptions options{scenario_.variant, scenario_.overrides};
+  options.overrides.insert(options.overrides.end(), trial.overrides.begin(), trial.overrides.end());
+  auto changed = parsed_.load(options);
+  if (!changed) return changed;
+  // A remedy must be possible in the real product.
+  for (const Diagnostic& warning : changed->warnings)
+    if (warning.note.find(kProductRefusalNote) != std::string::npos &&
+        std::ranges::count(scenario_.warnings, warning.text, &Diagnostic::text) == 0)
+      return tl::unexpected(Diagnostics(warning));
+  return changed;
+}
+
+const Reruns::Loaded& Reruns::loaded(const Trial& trial) const {
+  const auto [known, is_new] = loaded_.try_emplace(trial.overrides);
+  if (!is_new) return known->second;
+  if (const auto changed = load(trial))
+    known->second.capacity = run_outcome(*changed, {}).capacity;
+  else
+    known->second.objection = std::ranges::min(changed.error(), {}, &Diagnostic::severity).text;
+  return known->second;
+}
+
+RunOutcome Reruns::outcome(const Trial& trial) const {
+  ORRERY_CHECK(result(trial) != nullptr, "a trial that has run");
+  RunOutcome found = run_outcome(scenario_, *result(trial));
+  found.capacity = loaded(trial).capacity;
+  return found;
+}
+
+void Reruns::run(const std::vector<Trial>& trials, std::size_t reserve) {
+  std::vector<const Trial*> fresh;
+  for (const Trial& trial : trials) {
+    if (results_.contains(key_of(trial)) || !objection(trial).empty()) continue;
+    if (fresh.size() + reserve >= runs_left()) {
+      report_.is_cut_short = true;
+      break;
+    }
+    results_.emplace(key_of(trial), std::nullopt);
+    fresh.push_back(&trial);
+  }
+  if (fresh.empty()) return;
+  const std::size_t planned = report_.runs + fresh.size();
+  const auto keep = [&](std::size_t number, tl::expected<RunResult, RunError> outcome) {
+    const Trial& trial = *fresh[number];
+    if (outcome) {
+      results_[key_of(trial)] = *std::move(outcome);
+    } else if (result() == nullptr) {
+      error_ = outcome.error();
+    } else if (outcome.error().kind != RunError::Kind::input) {
+      error_ = outcome.error();
+      error_->text += fmt::format(" (--seed {} {})", report_.seed + trial.seed_offset, option_of(trial.overrides));
+    }
+    ++report_.runs;
+    is_cancelled_ = error_ || (request_.on_progress && !request_.on_progress(report_.runs, planned));
+    return !is_cancelled_;
+  };
+  launch_all(
+      fresh.size(), request_.jobs, [&](std::size_t number) { return body_of(*fresh[number]); }, keep, Telling::in_order,
+      request_.is_cancelled);
+  if (report_.runs < planned) is_cancelled_ = report_.is_cut_short = true;
+}
+
+const RunResult* Reruns::result(const Trial& trial) const {
+  const auto known = results_.find(key_of(trial));
+  if (known == results_.end()) return nullptr;
+  const std::optional<RunResult>& found = known->second;
+  return found ? &*found : nullptr;
+}
+
+void Reruns::measure(std::vector<Expectation> gauges) {
+  if (gauges.empty()) return;
+  gauges_ = std::move(gauges);
+  report_.runs -= std::exchange(results_, {}).size();
+  run({Trial()});
+}
+
+double amount_in(const Inquiry& inquiry, const RunResult* result) {
+  const RunFinding& finding = inquiry.finding;
+  if (result == nullptr) return inquiry.amount;
+  if (inquiry.gauge) return result->told[*inquiry.gauge].figure.value_or(inquiry.amount);
+  if (!finding.profile.empty()) return requests_in_rerun(finding, inquiry.parts, result->findings);
+  if (const double amount = whole_harm(finding, result->findings).amount; amount > 0) return amount;
+  if (finding.kind == Harm::missed_expectation) return check_in(finding, *result).verdict == Verdict::held ? 0 : 1;
+  if (finding.kind != Harm::violation) return 0;
+  const auto is_open = [](const InvariantFinding& one) {
+    return one.breach_count + one.doubt_count > 0 || (!one.unpromised.empty() && one.exercised == 0);
+  };
+  // A safer setting can replace the invariant by a stronger one.
+  const auto same = std::ranges::find(result->invariants, finding.evidence, &InvariantFinding::name);
+  const bool is_unknown =
+      same != result->invariants.end() ? is_open(*same) : std::ranges::any_of(result->invariants, is_open);
+  return is_unknown ? finding.amount : 0;
+}
+
+bool is_measured(const Inquiry& inquiry, const RunResult& result) {
+  if (inquiry.gauge) return result.told[*inquiry.gauge].figure.has_value();
+  return amount_in(inquiry, &result) == 0 || whole_harm(inquiry.finding, result.findings).amount > 0;
+}
+
+std::string change_text(const Inquiry& inquiry, double amount) {
+  const RunFinding& finding = inquiry.finding;
+  if (finding.kind == Harm::missed_expectation) return "the missed expectation now holds";
+  return fmt::format("{} → {} {}", short_figure(unit_of(finding), inquiry.amount),
+                     short_figure(unit_of(finding), amount),
+                     finding.kind == Harm::high_latency ? "p90 latency of " + finding.subject : label_text(finding));
+}
+
+Line rerun_line(Line::Type type, const std::string& text, const Inquiry& inquiry, const Overrides& overrides,
+                const Reruns& reruns) {
+  const RunResult* result = reruns.result({overrides});
+  return {type, fmt::format("{}: {}", text, outcome_text(inquiry, *result)), overrides, option_of(overrides),
+          amount_in(inquiry, result)};
+}
+
+}  // namespace orrery::explain

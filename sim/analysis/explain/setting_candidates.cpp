@@ -1,0 +1,195 @@
+// Candidates that change one setting to a safer value, which the setting declares (core/setting_effects.h).
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/ranges.h>
+
+#include "analysis/explain/candidates.h"
+#include "core/value_words.h"
+#include "patterns/presets.h"
+#include "text/ascii.h"
+#include "text/quoted.h"
+#include "text/words.h"
+
+namespace orrery::explain {
+
+namespace {
+
+// The settings of a group, a call or a fault.
+struct Scope {
+  const ParameterValues& values;
+  const GroupSpec* group;  // nullptr for a fault
+  std::string path, place;
+  std::string target = {};  // of a call
+
+  std::string value(std::string_view key) const {
+    if (values.has(key)) return std::string(values.text(key));
+    return "none";
+  }
+};
+
+std::string rounded_text(std::int64_t milliseconds) {
+  return duration_text(milliseconds > 1000 ? Duration::seconds((milliseconds + 500) / 1000)
+                                           : Duration::milliseconds(milliseconds));
+}
+
+// A scenario that gives a setting by its product's name refuses the kind's name for it.
+std::string written_path(const Scope& scope, const Parameter& setting, const std::string& source) {
+  if (scope.group != nullptr)
+    if (const std::string name = written_name(*scope.group->kind, scope.group->values, setting.path, source);
+        name != setting.path)
+      return fmt::format("system.{}.{}", scope.group->name, name);
+  return fmt::format("{}.{}", scope.path, setting.path);
+}
+
+// Changes each duration of a distribution, such as `normal mean=4ms sd=1ms`. Empty if it has none.
+template <class Change>
+std::string changed_distribution(std::string_view text, Change change) {
+  std::vector<std::string> changed;
+  bool has_duration = false;
+  for (const std::string_view word : value_words(text)) {
+    const std::string_view key = word.substr(0, word.find('=') + 1);
+    const auto range = read_duration_range(ascii::trimmed(word.substr(key.size())));
+    const auto length = read_duration(ascii::trimmed(word.substr(key.size())));
+    const auto text_of = [&](Duration one) { return duration_text(Duration::nanoseconds(change(one.nanoseconds()))); };
+    changed.push_back(length  ? fmt::format("{}{}", key, text_of(*length))
+                      : range ? fmt::format("{}{}..{}", key, text_of(range->low), text_of(range->high))
+                              : std::string(word));
+    has_duration |= length || range;
+  }
+  return has_duration ? fmt::to_string(fmt::join(changed, " ")) : "";
+}
+
+// Evaluates each `<workers*4>`. Empty if such a setting has no value.
+std::string resolved(std::string text, const Scope& scope) {
+  for (std::size_t open = text.find('<'); open != std::string::npos; open = text.find('<')) {
+    const std::size_t sign = text.find_first_of("*/+", open), close = text.find('>', open);
+    const std::string key = text.substr(open + 1, sign - open - 1);
+    const bool is_of_group = !scope.values.has(key) && scope.group != nullptr && scope.group->values.has(key);
+    const std::string now = is_of_group ? std::string(scope.group->values.text(key)) : scope.value(key);
+    const std::int64_t operand = read_integer(text.substr(sign + 1, close - sign - 1)).value();
+    const auto apply = [&](std::int64_t value) {
+      return text[sign] == '*' ? value * operand : text[sign] == '/' ? value / operand : value + operand;
+    };
+    if (const Parameter* setting = scope.values.declared().find(key);
+        setting != nullptr && setting->type == ParameterType::distribution)
+      return changed_distribution(now, apply);
+    const auto count = read_integer(now);
+    const auto length = read_duration(now);
+    if (!count && !length) return {};
+    text.replace(open, close + 1 - open,
+                 count ? std::to_string(apply(*count)) : rounded_text(apply(length->nanoseconds() / 1000) / 1000));
+  }
+  return text;
+}
+
+Scope own_scope(const GroupSpec& group) { return {group.values, &group, "system." + group.name, "at " + group.name}; }
+
+// "Shorter session", "Pre vote on", "Acks: all".
+std::string change_name(const Parameter& setting, const std::string& now, const std::string& value) {
+  std::string key(setting.path);
+  std::ranges::replace_if(key, [](char letter) { return letter == '_' || letter == '.'; }, ' ');
+  if (value == "none") return setting.type == ParameterType::duration ? "Unlimited " + key : "No " + key;
+  if (setting.type == ParameterType::distribution) return "Shorter " + key;
+  if (const auto from = read_integer(now), to = read_integer(value); from && to)
+    return (*to < *from ? "Lower " : "Higher ") + key;
+  if (const auto from = read_duration(now), to = read_duration(value); from && to)
+    return (*to < *from ? "Shorter " : "Longer ") + key;
+  key = capitalised(key);
+  if (setting.type == ParameterType::section) return key;
+  if (setting.type == ParameterType::boolean) return key + (value == "true" ? " on" : " off");
+  return fmt::format("{}: {}", key, value);
+}
+
+void add_values(const Scope& scope, const Parameter& setting, const std::string& source, std::vector<Candidate>& all) {
+  if (setting.effects.bears_on == 0) return;
+  const bool is_own = scope.group != nullptr && scope.target.empty();
+  if (is_own && !setting_has_effect(*scope.group, setting.path)) return;
+  const bool is_section = setting.type == ParameterType::section;
+  const Parameter* outer = scope.values.declared().find(setting.path.substr(0, setting.path.find('.')));
+  if (!is_section && outer != nullptr && outer->type == ParameterType::section && !scope.values.has(outer->path))
+    return;
+  if (setting.path.starts_with("deployment.") && scope.values.is_left_out(setting.path)) return;
+  const std::string now = scope.value(setting.path), path = written_path(scope, setting, source),
+                    key = is_own ? path.substr(scope.path.size() + 1) : std::string(setting.path);
+  for (const std::string_view safer : parts_between(setting.effects.safer, "|")) {
+    const std::string value = resolved(std::string(safer), scope);
+    // A section that the user has configured is not replaced.
+    if (value.empty() || (is_section ? scope.values.has(setting.path) != (value == "none") : value == now)) continue;
+    const std::string change = value == "none" ? fmt::format("no {}", setting.path)
+                               : value == "0%" ? fmt::format("{} {}", key, now)
+                               : is_section    ? fmt::format("{} {}", setting.path, value)
+                                               : fmt::format("{} {} (now {})", key, value, now);
+    Candidate& one = all.emplace_back(Candidate{{{{path, value}}, fmt::format("{} {}", change, scope.place)}});
+    one.name = change_name(setting, now, value);
+    one.group = scope.group != nullptr ? scope.group->name : "";
+    one.target = scope.target;
+    // Work that takes less time needs a faster machine.
+    if (setting.type == ParameterType::distribution) one.type = moves::Move::Type::capacity;
+    if (setting.path == "cold_start") {
+      one.type = moves::Move::Type::capacity;
+      one.drawback = "the application must warm up before it takes requests";
+    }
+    if (setting.path == "timeout" && one.name.starts_with("Longer")) one.drawback = "callers wait longer for a failure";
+    one.bears_on = setting.effects.bears_on;
+    one.replaces = fmt::format("{}: {}", setting.path, now);
+    one.is_adjustment = is_own && (read_integer(now) || read_duration(now));
+    one.is_chosen = is_own && now != "none" && now != setting.default_text;
+    one.is_defect = value == "0%";
+  }
+}
+
+// The error rates of a group's handlers are one defect.
+void add_handler_errors(const GroupSpec& group, std::vector<Candidate>& all) {
+  Candidate defect{{{}, "the error_rate of the handlers of " + group.name}};
+  for (const steps::Handler& handler : group.handlers)
+    if (handler.error_rate.value_or(0) > 0)
+      defect.overrides.emplace_back(
+          path_from_keys(std::vector<std::string>{"system", group.name, "handles", std::string(handler.name.text()),
+                                                  "error_rate"}),
+          "0%");
+  defect.group = group.name;
+  defect.bears_on = harms::kFailures | harms::kLoss;
+  defect.is_defect = true;
+  if (!defect.overrides.empty()) all.push_back(std::move(defect));
+}
+
+}  // namespace
+
+std::vector<Candidate> setting_candidates(const Scenario& scenario) {
+  std::vector<Candidate> all;
+  const auto add = [&](const Scope& scope) {
+    for (const Parameter& setting : scope.values.declared()) add_values(scope, setting, scenario.source, all);
+  };
+  for (const Group& member : scenario.groups) {
+    const GroupSpec& group = spec_of(member.values);
+    add(own_scope(group));
+    add_handler_errors(group, all);
+    for (const Link& link : group.links)
+      if (link.call != nullptr)
+        add({link.call->policies, &group, fmt::format("system.{}.calls.{}", group.name, link.to->name),
+             fmt::format("on {} → {}", group.name, link.to->name), link.to->name});
+  }
+  for (const Fault& fault : scenario.faults)
+    add({fault.options, nullptr, "faults." + fault.id, fmt::format("in the {}", fault.verb->name.text())});
+  return all;
+}
+
+Candidate with_section_scaled(Candidate adjustment, const Scenario& scenario) {
+  ORRERY_CHECK(adjustment.is_adjustment, "a change of a group's own number or duration");
+  const Scope scope = own_scope(*system_of(scenario.groups.front().values).find(adjustment.group));
+  const std::string key = adjustment.replaces.substr(0, adjustment.replaces.find(':')),
+                    section = key.substr(0, key.find('.') + 1);
+  const auto from = read_duration(scope.value(key)), to = read_duration(adjustment.overrides.front().second);
+  if (section.empty() || !from || !to || *from == Duration()) return adjustment;
+  for (const Parameter& other : scope.values.declared())
+    if (other.type == ParameterType::duration && other.path.starts_with(section) && other.path != key &&
+        scope.values.has(other.path))
+      adjustment.overrides.emplace_back(written_path(scope, other, scenario.source),
+                                        rounded_text(std::llround(1000 * scope.values.duration(other.path).seconds() *
+                                                                  to->seconds() / from->seconds())));
+  if (adjustment.overrides.size() > 1) adjustment.detail += ", with its other timers in proportion";
+  return adjustment;
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,174 @@
+#include "analysis/fuzz/draft.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "core/check.h"
+#include "core/value_text.h"
+#include "patterns/registry.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
+#include "scenario/expectations/condition_words.h"
+#include "scenario/expectations/multiple.h"
+#include "scenario/faults/fault_plan.h"
+#include "scenario/faults/read_faults.h"
+#include "scenario/language/language.h"
+#include "scenario/language/settings.h"
+#include "scenario/read_choices.h"
+
+namespace orrery::fuzz {
+
+namespace {
+
+void change(YamlNode& root, std::string_view path, const YamlNode& value) {
+  const auto setting = find_setting(root, path, &value);
+  ORRERY_CHECK(setting.has_value(), "a setting that was validated with its scenario");
+  apply_setting(root, *setting, value);
+}
+
+std::vector<YamlNode> take_list(YamlNode& root, std::string_view key) {
+  YamlEntry* entry = root.find(key);
+  std::vector<YamlNode> items = entry == nullptr ? std::vector<YamlNode>() : std::move(entry->value.items);
+  erase(root, key);
+  return items;
+}
+
+void put_list(YamlNode& root, std::string_view key, const std::vector<YamlNode>& items) {
+  if (!items.empty()) put(root, key, list_node(items));
+}
+
+void pin_expectation(YamlNode& item, const FaultTimes& times) {
+  const auto absolute = [&](const InstantExpression& instant) {
+    return time_text(times.resolve(instant).since_start());
+  };
+  if (const auto after = read_instant(text_at(item, "after"))) put(item, "after", text_node(absolute(*after)));
+  if (const auto during = read_window(text_at(item, "during"))) {
+    put(item, "during", text_node(fmt::format("{}..{}", absolute(during->begin), absolute(during->end))));
+  } else if (const auto fault = read_instant(text_at(item, "during")); fault && !fault->fault.empty()) {
+    put(item, "during", text_node(fmt::format("{}..{}", absolute(*fault), absolute({fault->fault, true, {}}))));
+  }
+}
+
+}  // namespace
+
+ScenarioText Draft::text() const {
+  YamlNode whole = root;
+  if (duration_at(whole, "warm_up") >= duration_at(whole, "run_for")) erase(whole, "warm_up");
+  put_list(whole, "faults", faults);
+  put_list(whole, "expect", expectations);
+  ScenarioText out = origin;
+  out.text = document_yaml(whole);
+  return out;
+}
+
+tl::expected<Scenario, std::string> Draft::load(const Prepare& prepare) const {
+  auto scenario = load_scenario_text(text());
+  if (!scenario) return tl::unexpected(scenario.error().str());
+  if (prepare) prepare(*scenario);
+  return *std::move(scenario);
+}
+
+Draft draft_of(const ScenarioText& text, const LoadOptions& options) {
+  Reporter reporter;
+  reporter.add_source(text.shown_name, text.text);
+  Draft draft{parse_yaml(text.text, reporter).value_or(empty_map()), {}, {}, text};
+  draft.origin.text.clear();
+  YamlNode& root = draft.root;
+  LoadContext load{reporter, text.directory};
+  const std::vector<ReadVariant> variants = read_variants(load, Fields(load, root, language::scenario, "", root.place));
+  for (const ReadVariant& variant : variants)
+    if (variant.variant.id == options.variant)
+      for (const ReadVariant::Change& one : variant.changes) change(root, one.path, one.value);
+  for (const auto& [path, value] : options.overrides) change(root, path, value_node(value));
+  for (const std::string_view key : {"terms", "story", "result", "variants", "knobs", "show", "seed"}) erase(root, key);
+
+  std::size_t position = 0;
+  for (YamlNode& item : take_list(root, "faults")) {
+    const std::string id = fault_id(item, position++);
+    if (item.is_none()) continue;
+    erase(item, "id");
+    item.entries.insert(item.entries.begin(), {"id", {}, text_node(id)});
+    draft.faults.push_back(std::move(item));
+  }
+  for (const YamlNode& written : take_list(root, "expect")) {
+    YamlNode item = expectation_map(written);
+    const std::string variant = text_at(item, "variant");
+    if (!item.is_map() || !compared_with(item).empty() || (!variant.empty() && variant != options.variant)) continue;
+    erase(item, "variant");
+    draft.expectations.push_back(std::move(item));
+  }
+  return draft;
+}
+
+void pin_times(Draft& draft, const Scenario& scenario, std::uint64_t seed) {
+  const auto plan = plan_faults(scenario, seed);
+  if (!plan) return;
+  for (std::size_t i = 0; i < plan->faults.size(); ++i) {
+    const Fault& fault = plan->faults[i];
+    if (i >= scenario.faults.size()) {
+      draft.faults.push_back(fault_node(fault));
+    } else if (fault.schedule.kind != FaultSchedule::Kind::every) {
+      YamlNode& item = draft.faults[i];
+      const FaultTimes::Times& times = plan->times.of(i);
+      put_duration(item, "at", times.strike.since_start(), "during");
+      if (item.find("during") != nullptr && times.end) put_duration(item, "for", *times.end - times.strike);
+      erase(item, "during");
+    }
+  }
+  erase(draft.root, "nemesis");
+  for (YamlNode& item : draft.expectations) pin_expectation(item, plan->times);
+}
+
+YamlNode fault_node(const Fault& fault) {
+  YamlNode item = empty_map();
+  put(item, "id", text_node(fault.id));
+  put_duration(item, "at", fault.schedule.when.begin.offset);
+  put(item, fault.verb->name.text(), text_node(std::visit([](const auto& whom) { return whom.text(); }, fault.target)));
+  for (const Parameter& option : fault.options.declared())
+    if (fault.options.has(option.path) && fault.options.text(option.path) != option.default_text)
+      put(item, option.path, value_node(fault.options.text(option.path)));
+  YamlNode set = empty_map();
+  for (const ConfigurationChange& one : fault.set) put(set, one.path, value_node(one.text));
+  if (!set.entries.empty()) put(item, "set", std::move(set));
+  if (fault.schedule.lasts) put_duration(item, "for", *fault.schedule.lasts);
+  if (fault.optional) put(item, "optional", text_node("true"));
+  return item;
+}
+
+const FaultVerb* verb_of(const YamlNode& fault) {
+  for (const YamlEntry& entry : fault.entries)
+    if (const FaultVerb* verb = find_fault_verb(entry.key)) return verb;
+  return nullptr;
+}
+
+bool is_drawn(const YamlNode& fault) {
+  const std::string id = text_at(fault, "id");
+  return is_nemesis_id(id) || id.starts_with(fmt::format("{}-", kFuzzId));
+}
+
+bool is_operation(const FaultVerb& verb) { return is_admin_command(verb) || verb.name == kStartVerb; }
+
+std::optional<Duration> duration_at(const YamlNode& map, std::string_view key) {
+  const auto duration = read_duration(text_at(map, key));
+  return duration ? std::optional(*duration) : std::nullopt;
+}
+
+std::string time_text(Duration time) {
+  const bool in_seconds = time >= Duration::seconds(1) || time == Duration();
+  const std::int64_t unit = in_seconds ? 1'000'000'000 : 1'000'000;
+  std::string text = fmt::format("{}.{:0{}}", time.nanoseconds() / unit, time.nanoseconds() % unit, in_seconds ? 9 : 6);
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.back() == '.') text.pop_back();
+  return text + (in_seconds ? "s" : "ms");
+}
+
+void put_duration(YamlNode& map, std::string_view key, Duration value, std::string_view before) {
+  put(map, key, text_node(time_text(value)), before);
+}
+
+Duration rounded_down(Duration time, Duration step) { return time - time % step; }
+Duration rounded_up(Duration time, Duration step) { return rounded_down(time + step - Duration::nanoseconds(1), step); }
+
+}  // namespace orrery::fuzz

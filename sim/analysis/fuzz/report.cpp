@@ -1,0 +1,264 @@
+#include "analysis/fuzz/report.h"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "analysis/fuzz/draft.h"
+#include "core/value_text.h"
+#include "output/junit.h"
+#include "scenario/checks/group_checks.h"
+
+namespace orrery::fuzz {
+
+namespace {
+
+std::string counted(std::uint64_t count, std::string_view noun) {
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+}
+
+std::string size_text(const CaseSize& size) {
+  return fmt::format("{}, {}, {}", counted(size.faults, "fault"), counted(size.nodes, "node"),
+                     in_prose(time_text(size.run_for)));
+}
+
+// As the example has it, since that is what the user can run.
+const Failure& shown_failure(const FailureGroup& group) {
+  return group.example ? group.example->failure : group.failure;
+}
+
+std::string detail_text(const Failure& failure) {
+  if (failure.kind == Failure::Kind::crash) return failure.text + "; this is a bug in Orrery";
+  if (!is_dated(failure)) return failure.text;
+  return fmt::format("at {}{}{}: {}", exact_text(failure.time.since_start()), failure.node.empty() ? "" : ", ",
+                     failure.node, failure.text);
+}
+
+std::vector<std::string> other_violation_names(const Shrunk& example) {
+  std::vector<std::string> names;
+  names.reserve(example.other_violations.size());
+  for (const Failure& failure : example.other_violations) names.push_back(failure.name);
+  return names;
+}
+
+// In a run of the search, or in an example.
+bool is_violated(const VariantReport& variant, const std::string& invariant) {
+  return std::ranges::any_of(variant.failures, [&](const FailureGroup& group) {
+    return group.failure.name == invariant ||
+           (group.example && std::ranges::count(group.example->other_violations, invariant, &Failure::name) > 0);
+  });
+}
+
+std::string group_text(const VariantReport& variant, const FailureGroup& group, const ReportContext& context,
+                       const Page& page, const Paint& paint) {
+  std::string text = fmt::format("  {}", paint.verdict(Verdict::failed, headline(group.failure)));
+  if (context.is_search) text += fmt::format(" in {} of {}", group.runs, counted(variant.runs, "run"));
+  text += group.failure.is_expected ? " (the scenario expects this violation)\n" : "\n";
+  text += wrapped(detail_text(shown_failure(group)), page.width, "    ");
+  if (!group.example)
+    return text + fmt::format("    the run with seed {} did not fail again as a scenario file\n", group.first_seed);
+  const Shrunk& example = *group.example;
+  text += fmt::format("    shrunk to {} (from {})\n", size_text(example.after), size_text(example.before));
+  if (const std::vector<std::string> names = other_violation_names(example); !names.empty())
+    text += wrapped(fmt::format("this example also violates {}", fmt::join(names, ", ")), page.width, "    ");
+  if (const ExampleFile file = context.file_of(variant, group); !file.command.empty())
+    text += fmt::format("    reproduce: {}\n", file.command);
+  return text;
+}
+
+std::vector<std::string> unexercised_invariants(const VariantReport& variant) {
+  std::vector<std::string> names = variant.never_exercised();
+  std::erase_if(names, [&](const std::string& name) { return is_violated(variant, name); });
+  return names;
+}
+
+std::string coverage_text(const VariantReport& variant, const Page& page) {
+  std::vector<std::string> held, undecided, unpromised, kinds;
+  for (const auto& [name, count] : variant.invariants) {
+    if (is_violated(variant, name)) continue;
+    if (count.undecided > 0) undecided.push_back(fmt::format("{} in {}", name, counted(count.undecided, "run")));
+    if (!count.unpromised.empty())
+      unpromised.push_back(name);
+    else if (count.exercised > 0 && count.undecided < variant.runs)
+      held.push_back(name);
+  }
+  kinds.reserve(variant.faults.size());
+  for (const auto& [kind, count] : variant.faults) kinds.push_back(fmt::format("{} {}", kind, count));
+  std::string text;
+  const auto row = [&](std::string_view label, const std::vector<std::string>& items) {
+    if (!items.empty())
+      text += fmt::format("  {}{}\n", padded(label, 17),
+                          hanging(fmt::format("{}", fmt::join(items, ", ")), 19, {page.width, true}));
+  };
+  row("Held", held);
+  row("Never exercised", unexercised_invariants(variant));
+  row("Undecided", undecided);
+  row("Not promised", unpromised);
+  for (const std::string& phrase : variant.damage_phrases()) row("Damage", {phrase});
+  if (!variant.damage.empty() && !variant.invariants.contains(std::string(kNoDamage)))
+    row("", {"add `no damage` to the scenario's `expect` to get a small example of any damage"});
+  row("Recovery", {variant.why_no_recovery.empty() ? fmt::format("checked in {}", counted(variant.recovery_runs, "run"))
+                                                   : "not checked: " + variant.why_no_recovery});
+  if (variant.expectations > 0)
+    row("Expectations",
+        {fmt::format(
+            "{} on metrics, events or states {}", variant.expectations,
+            variant.checks_expectations ? "checked" : "ignored; --expectations also searches for their failure")});
+  row("Faults drawn", kinds);
+  if (variant.aborted > 0)
+    row("Aborted", {fmt::format("{}, first at seed {}: {}", counted(variant.aborted, "run"), variant.aborted_seed,
+                                variant.why_aborted)});
+  return text;
+}
+
+Verdict search_verdict(const Report& report, const ReportContext& context) {
+  if (report.failures() > 0) return Verdict::failed;
+  const auto has_evidence = [](const VariantReport& variant) { return variant.why_no_evidence().empty(); };
+  return !context.is_search || std::ranges::all_of(report.variants, has_evidence) ? Verdict::held : Verdict::undecided;
+}
+
+nlohmann::ordered_json size_json(const CaseSize& size) {
+  return {{"faults", size.faults}, {"nodes", size.nodes}, {"run_for_ns", size.run_for.nanoseconds()}};
+}
+
+nlohmann::ordered_json group_json(const VariantReport& variant, const FailureGroup& group,
+                                  const ReportContext& context) {
+  const Failure& failure = shown_failure(group);
+  nlohmann::ordered_json json{{"variant", variant.variant}, {"kind", kind_text(group.failure.kind)},
+                              {"name", group.failure.name}, {"expected", group.failure.is_expected},
+                              {"runs", group.runs},         {"first_seed", group.first_seed},
+                              {"text", failure.text},       {"time_ns", failure.time.nanoseconds()},
+                              {"node", failure.node},       {"record", failure.record},
+                              {"example", nullptr}};
+  if (!group.example) return json;
+  const ExampleFile file = context.file_of(variant, group);
+  json["example"] = {{"file", file.path},
+                     {"seed", group.example->seed},
+                     {"command", file.command},
+                     {"before", size_json(group.example->before)},
+                     {"after", size_json(group.example->after)},
+                     {"scenario_text", group.example->scenario.text},
+                     {"also_violates", other_violation_names(*group.example)}};
+  return json;
+}
+
+output::JunitSuite junit_suite(const VariantReport& variant, const ReportContext& context) {
+  using Result = output::JunitCase::Result;
+  std::map<std::string, output::JunitCase> cases;
+  const auto add = [&](const std::string& name, const std::string& why_skipped) {
+    cases[name] = {name, why_skipped.empty() ? Result::passed : Result::skipped, why_skipped};
+  };
+  for (const auto& [name, count] : variant.invariants)
+    add(name, !count.unpromised.empty()         ? "not promised: " + count.unpromised
+              : count.exercised == 0            ? "never exercised"
+              : count.undecided == variant.runs ? "undecided in every run"
+                                                : "");
+  const std::string why_unchecked = variant.why_no_recovery.empty() ? "checked in no run" : variant.why_no_recovery;
+  if (context.is_search)
+    add(std::string(kind_text(Failure::Kind::recovery)), variant.recovery_runs > 0 ? "" : why_unchecked);
+  if (!variant.damage.empty())
+    add(output::kDamageCase,
+        fmt::format("damaged{}: {}", damage_clause(variant.worst_damage()), fmt::join(variant.damage_phrases(), "; ")));
+  for (const FailureGroup& group : variant.failures) {
+    if (!group.example) continue;
+    for (const Failure& other : group.example->other_violations)
+      cases[other.name] = {other.name, Result::failure,
+                           fmt::format("in the example for {}, {}", group.failure.name, detail_text(other)),
+                           std::string(kind_text(other.kind)), group_text(variant, group, context, {}, Paint())};
+  }
+  for (const FailureGroup& group : variant.failures)
+    cases[group.failure.name] = {group.failure.name,
+                                 group.failure.kind == Failure::Kind::crash ? Result::error : Result::failure,
+                                 detail_text(shown_failure(group)), std::string(kind_text(group.failure.kind)),
+                                 group_text(variant, group, context, {}, Paint())};
+  output::JunitSuite suite{variant.variant.empty() ? context.scenario : context.scenario + " " + variant.variant};
+  for (auto& [name, test] : cases) suite.cases.push_back(std::move(test));
+  return suite;
+}
+
+}  // namespace
+
+std::string report_text(const Report& report, const ReportContext& context, bool is_quiet, const Page& page,
+                        const Paint& paint) {
+  std::string text;
+  for (const VariantReport& variant : report.variants) {
+    const bool tells_coverage = context.is_search && !is_quiet;
+    const std::string doubt = context.is_search ? variant.why_no_evidence() : "";
+    if (variant.failures.empty() && doubt.empty() && !tells_coverage) continue;
+    if (!variant.variant.empty()) text += paint.bold("Variant " + variant.variant) + "\n";
+    for (const FailureGroup& group : variant.failures) text += group_text(variant, group, context, page, paint) + "\n";
+    if (!doubt.empty()) text += fmt::format("  {}\n\n", paint.verdict(Verdict::undecided, "no evidence: " + doubt));
+    if (tells_coverage) text += coverage_text(variant, page) + "\n";
+  }
+  const std::size_t failures = report.failures();
+  std::string verdict = failures == 0 ? "no failure" : counted(failures, "failure");
+  if (!context.is_search)
+    verdict += fmt::format(" at seed {}", context.first_seed);
+  else if (failures == 0)
+    verdict += fmt::format(" in {}", counted(report.runs(), "run"));
+  else
+    verdict = fmt::format("{} of {} failed, with {} of failure", report.failed_runs(), counted(report.runs(), "run"),
+                          counted(failures, "kind"));
+  const Verdict found = search_verdict(report, context);
+  if (found == Verdict::undecided) verdict = fmt::format("undecided: {}, but no evidence", verdict);
+  std::vector<HarmCount> damage;
+  for (const VariantReport& variant : report.variants)
+    for (const HarmCount& harm : variant.worst_damage()) damage.push_back(harm);
+  // A failure speaks for itself. As in a single run, damage is never green.
+  if (failures == 0) verdict += damage_clause(damage);
+  const Verdict tone = found == Verdict::held && context.is_interrupted ? Verdict::undecided : found;
+  if (tone != Verdict::held || damage.empty()) verdict = paint.verdict(tone, verdict);
+  text += fmt::format("Verdict  {}\n", verdict);
+  if (context.is_interrupted)
+    text += failures == 0 ? "Interrupted\n" : "Interrupted; `orrery shrink FILE --seed N` reduces an example further\n";
+  return text;
+}
+
+nlohmann::ordered_json report_json(const Report& report, const ReportContext& context) {
+  using Json = nlohmann::ordered_json;
+  Json json{{"scenario", context.scenario},          {"verdict", verdict_text(search_verdict(report, context))},
+            {"first_seed", context.first_seed},      {"runs", report.runs()},
+            {"interrupted", context.is_interrupted}, {"findings", Json::array()}};
+  for (const VariantReport& variant : report.variants)
+    for (const FailureGroup& group : variant.failures) json["findings"].push_back(group_json(variant, group, context));
+  if (!context.is_search) return json;
+  json["failed_runs"] = report.failed_runs();
+  for (const VariantReport& variant : report.variants) {
+    Json invariants = Json::array();
+    for (const auto& [name, count] : variant.invariants)
+      invariants.push_back({{"name", name},
+                            {"exercised_runs", count.exercised},
+                            {"undecided_runs", count.undecided},
+                            {"not_promised_because", count.unpromised},
+                            {"violated", is_violated(variant, name)}});
+    Json damage = Json::array();
+    for (const auto& [key, entry] : variant.damage)
+      damage.push_back({{"metric", key.first}, {"of", key.second}, {"most", entry.worst.amount}, {"runs", entry.runs}});
+    json["variants"].push_back({{"variant", variant.variant},
+                                {"runs", variant.runs},
+                                {"records", variant.records},
+                                {"invariants", invariants},
+                                {"never_exercised", unexercised_invariants(variant)},
+                                {"no_evidence_because", variant.why_no_evidence()},
+                                {"ignored_expectations", variant.checks_expectations ? 0 : variant.expectations},
+                                {"faults", variant.faults},
+                                {"damage", damage},
+                                {"recovery_runs", variant.recovery_runs},
+                                {"recovery_not_checked_because", variant.why_no_recovery},
+                                {"aborted_runs", variant.aborted},
+                                {"aborted_because", variant.why_aborted}});
+  }
+  return json;
+}
+
+std::string report_junit(const Report& report, const ReportContext& context) {
+  std::vector<output::JunitSuite> suites;
+  if (context.is_interrupted) suites.push_back(output::interruption_suite());
+  for (const VariantReport& variant : report.variants) suites.push_back(junit_suite(variant, context));
+  return output::junit_xml("orrery fuzz", suites);
+}
+
+}  // namespace orrery::fuzz

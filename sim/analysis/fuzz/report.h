@@ -1,0 +1,35 @@
+// The result of a search or of a shrinking, as text, JSON and JUnit XML.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+
+#include <nlohmann/json.hpp>
+
+#include "analysis/fuzz/search.h"
+#include "run/terminal.h"
+
+namespace orrery::fuzz {
+
+struct ExampleFile {
+  std::string path = {};     // empty: none was written
+  std::string command = {};  // that reproduces the failure
+};
+
+struct ReportContext {
+  std::string scenario = {};
+  std::uint64_t first_seed = 1;
+  bool is_search = true;  // false: one run was shrunk
+  bool is_interrupted = false;
+  std::function<ExampleFile(const VariantReport&, const FailureGroup&)> file_of = {};
+};
+
+// `is_quiet`: only the failures and the verdict.
+std::string report_text(const Report& report, const ReportContext& context, bool is_quiet, const Page& page,
+                        const Paint& paint);
+nlohmann::ordered_json report_json(const Report& report, const ReportContext& context);
+// A suite for each variant, with a case for each invariant and one for recovery.
+std::string report_junit(const Report& report, const ReportContext& context);
+
+}  // namespace orrery::fuzz

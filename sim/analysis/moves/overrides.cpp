@@ -1,0 +1,268 @@
+// The overrides are first placed in the file's tree, and the text is then edited to match that tree.
+#include "analysis/moves/overrides.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "editing/knob_values.h"
+#include "editing/yaml_patch.h"
+#include "scenario/document/value_marks.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
+#include "scenario/language/call_defaults.h"
+#include "scenario/language/settings.h"
+#include "text/json.h"
+#include "text/quoted.h"
+
+namespace orrery::moves {
+
+namespace {
+
+// What a variant sets, in order. Each key is a path.
+using VariantSet = std::vector<YamlEntry>;
+
+bool apply_entry(YamlNode& root, const YamlEntry& change) {
+  const auto setting = find_setting(root, change.key, &change.value);
+  if (setting) apply_setting(root, *setting, change.value);
+  return setting.has_value();
+}
+
+// As in the loader, a policy that is switched off must also hold against a default that a later change adds.
+void prepare_call_defaults(YamlNode& root, const VariantSet& changes) {
+  const auto is_default = [](const YamlEntry& change) { return change.key.starts_with(kCallDefaults); };
+  if (root.find(kCallDefaults) == nullptr && std::ranges::any_of(changes, is_default))
+    put(root, kCallDefaults, empty_map(), "system");
+}
+
+// A file's tree, and the settings of its chosen variant.
+struct LayeredTree {
+  YamlNode base;
+  VariantSet set;
+
+  // Not a map if a path of the variant names nothing.
+  YamlNode merged() const {
+    YamlNode root = base;
+    prepare_call_defaults(root, set);
+    for (const YamlEntry& change : set)
+      if (!apply_entry(root, change)) return {};
+    return root;
+  }
+};
+
+// The settings that turn the map at `path` into the wanted one. Each replaces the smallest part that gives exactly
+// that.
+VariantSet settings_between(const YamlNode& base, const YamlNode& wanted, const YamlPath& path = {}) {
+  const YamlNode *old = yaml_at(base, path), *now = yaml_at(wanted, path);
+  if (old != nullptr && now != nullptr && is_same_tree(*old, *now, path)) return {};
+  if (old != nullptr && now != nullptr && old->is_map()) {
+    LayeredTree parts{base, {}};
+    YamlNode both = *old;
+    for (const YamlEntry& entry : now->entries) put(both, entry.key, {});
+    for (const YamlEntry& entry : both.entries) {
+      YamlPath inner = path;
+      inner.push_back(entry.key);
+      std::ranges::copy(settings_between(base, wanted, inner), std::back_inserter(parts.set));
+    }
+    const YamlNode merged = parts.merged();
+    if (const YamlNode* made = yaml_at(merged, path);
+        path.empty() || (made != nullptr && is_same_tree(*made, *now, path)))
+      return parts.set;
+  }
+  return {{path_from_keys(path), {}, now != nullptr ? *now : text_node("none")}};
+}
+
+// Tries the places for a change, the most natural first, until one gives the same tree as the override does.
+LayeredTree with_change_placed(LayeredTree tree, const YamlEntry& change, bool may_change_base) {
+  const YamlNode before = tree.merged();
+  YamlNode wanted = before;
+  apply_entry(wanted, change);
+  if (is_same_tree(before, wanted)) return tree;
+  const auto fits = [&](const LayeredTree& tried) { return is_same_tree(tried.merged(), wanted); };
+  const auto prefix_of = [&](const YamlEntry& entry) { return spell_path(before, entry.key).declared + "."; };
+  const std::string prefix = prefix_of(change);
+
+  // A replaced map includes what the variant sets inside it, which must not reach the other variants.
+  const auto is_inside = [&](const YamlEntry& entry) { return prefix_of(entry).starts_with(prefix); };
+  if (may_change_base && std::ranges::none_of(tree.set, is_inside))
+    if (LayeredTree tried = tree; apply_entry(tried.base, change) && fits(tried)) return tried;
+
+  for (std::size_t i = 0; i < tree.set.size(); ++i) {
+    const YamlNode* value = node_at_keys(wanted, spell_path(wanted, tree.set[i].key).file_keys);
+    LayeredTree tried = tree;
+    if (prefix == prefix_of(tree.set[i]))
+      tried.set[i] = change;
+    else if (value != nullptr && prefix.starts_with(prefix_of(tree.set[i])))
+      tried.set[i].value = *value;
+    else
+      continue;
+    if (fits(tried)) return tried;
+  }
+  std::erase_if(tree.set, is_inside);
+  tree.set.push_back(change);
+  if (!fits(tree)) tree.set = settings_between(tree.base, wanted);
+  return tree;
+}
+
+YamlNode* variant_node(YamlNode& root, const std::string& id) {
+  if (YamlEntry* variants = root.find("variants"))
+    for (YamlNode& variant : variants->value.items)
+      if (text_at(variant, "id") == id) return &variant;
+  return nullptr;
+}
+
+// A path into a call that got another target, such as a new cache, follows the call at the same position.
+void follow_redirected_call(std::string& path, const YamlNode& before, const YamlNode& after) {
+  YamlPath keys = spell_path(empty_map(), path).file_keys;
+  if (keys.size() < 4 || keys[2] != "calls") return;
+  const YamlPath calls(keys.begin(), keys.begin() + 3);
+  const YamlNode *old = yaml_at(before, calls), *now = yaml_at(after, calls);
+  if (old == nullptr || now == nullptr || now->find(keys[3]) != nullptr) return;
+  for (std::size_t i = 0; i < std::min(old->entries.size(), now->entries.size()); ++i)
+    if (old->entries[i].key == keys[3] && old->find(now->entries[i].key) == nullptr) keys[3] = now->entries[i].key;
+  path = path_from_keys(keys);
+}
+
+void update_knobs(YamlNode& root, const YamlNode& file) {
+  if (YamlEntry* knobs = root.find("knobs"))
+    for (YamlNode& knob : knobs->value.items)
+      if (YamlEntry* path = knob.find("path")) follow_redirected_call(path->value.text, file, root);
+  drop_lost_knobs(root, file);
+}
+
+// Without a chosen variant the overrides follow each variant, so what it sets in a removed part has no effect.
+void update_variants(YamlNode& root, const YamlNode& file) {
+  YamlEntry* variants = root.find("variants");
+  if (variants == nullptr) return;
+  for (YamlNode& variant : variants->value.items)
+    if (YamlEntry* set = variant.find("set")) {
+      VariantSet kept;
+      YamlNode merged = root;
+      for (YamlEntry change : set->value.entries) {
+        follow_redirected_call(change.key, file, root);
+        if (apply_entry(merged, change)) kept.push_back(std::move(change));
+      }
+      set->value.entries = std::move(kept);
+    }
+}
+
+// A removed fault leaves `none`, which is needed only if a later fault is named by its position.
+void drop_removed_faults(YamlNode& root) {
+  YamlEntry* faults = root.find("faults");
+  if (faults == nullptr) return;
+  std::vector<YamlNode>& items = faults->value.items;
+  const auto is_unnamed = [](const YamlNode& fault) { return fault.is_map() && fault.find("id") == nullptr; };
+  const auto first = std::find_if(items.rbegin(), items.rend(), is_unnamed).base();
+  items.erase(std::remove_if(first, items.end(), [](const YamlNode& fault) { return fault.is_none(); }), items.end());
+}
+
+VariantSet set_of(const YamlNode* variant) {
+  const YamlNode* set = variant != nullptr ? child(*variant, "set") : nullptr;
+  return set != nullptr ? set->entries : VariantSet();
+}
+
+void put_set(YamlNode& variant, VariantSet entries) {
+  if (entries.empty() && variant.find("set") == nullptr) return;
+  YamlNode set = empty_map();
+  set.entries = std::move(entries);
+  put(variant, "set", std::move(set));
+}
+
+// Makes each variant run exactly as it does when the overrides follow it.
+void override_variants(YamlNode& root, const YamlNode& file, const VariantSet& changes) {
+  YamlEntry* variants = root.find("variants");
+  if (variants == nullptr) return;
+  for (YamlNode& variant : variants->value.items) {
+    LayeredTree old{file, set_of(&variant)};
+    old.set.insert(old.set.end(), changes.begin(), changes.end());
+    put(old.base, "variants", variants->value);
+    const YamlNode wanted = old.merged();
+    if (!is_same_tree(LayeredTree{root, set_of(&variant)}.merged(), wanted))
+      put_set(variant, settings_between(root, wanted));
+  }
+}
+
+// The natural way edits what all variants share. If that breaks a variant, the strict way leaves each variant exactly
+// as the options make it.
+enum class Way : std::uint8_t { natural, strict };
+
+YamlNode overridden_tree(const YamlNode& file, const LoadOptions& options, Way way) {
+  VariantSet changes;
+  changes.reserve(options.overrides.size());
+  for (const auto& [path, value] : options.overrides) changes.push_back({path, {}, value_node(value)});
+  LayeredTree tree{file, {}};
+  tree.set = set_of(variant_node(tree.base, options.variant));
+  prepare_call_defaults(tree.base, changes);
+  for (const YamlEntry& change : changes)
+    tree = with_change_placed(std::move(tree), change, way == Way::natural || options.variant.empty());
+
+  if (YamlNode* variant = variant_node(tree.base, options.variant))
+    put_set(*variant, std::move(tree.set));
+  else if (way == Way::natural)
+    update_variants(tree.base, file);
+  else
+    override_variants(tree.base, file, changes);
+  update_knobs(tree.base, file);
+  if (way == Way::natural) drop_removed_faults(tree.base);
+  return std::move(tree.base);
+}
+
+EditedText commented_out(const std::string& text, const YamlPath& path, const YamlNode& value) {
+  // JSON has no comments, but the loader ignores keys that begin with x-.
+  if (is_json(text))
+    return without_yaml_key(text, path).and_then([&](const std::string& rest) {
+      return with_yaml_value(rest, {"x-" + path.back()}, flow_yaml(value));
+    });
+  return without_yaml_key(text, path).map([&](const std::string& rest) {
+    return fmt::format("{1}{0}# This refers to a part that was removed or replaced.{0}# {2}: {3}{0}",
+                       text.find('\r') == std::string::npos ? "\n" : "\r\n", rest, fmt::join(path, "."),
+                       flow_yaml(value));
+  });
+}
+
+// An override that repeats a single value changes nothing in the tree, but it confirms that value.
+std::string with_confirmations(std::string text, const Overrides& overrides) {
+  if (marked_values(text).empty()) return text;
+  const YamlNode root = parse_map(text).value_or(empty_map());
+  for (const auto& [path, value] : overrides) {
+    const YamlPath keys = gui::withPositions(root, spell_path(root, path).file_keys);
+    if (const YamlNode* node = yaml_at(root, keys); node != nullptr && node->is_text() && node->text == value)
+      text = without_mark(text, keys);
+  }
+  return text;
+}
+
+EditedText text_if_valid(const ScenarioText& source, const LoadOptions& options) {
+  const auto scenario = load_scenario_text(source, options);
+  if (!scenario) return tl::unexpected(scenario.error().begin()->text);
+  return source.text;
+}
+
+}  // namespace
+
+EditedText with_overrides(const ScenarioText& source, const LoadOptions& options) {
+  if (EditedText valid = text_if_valid(source, {options.variant, options.overrides});
+      !valid || options.overrides.empty())
+    return valid;
+  const YamlNode file = parse_map(source.text).value_or(empty_map());
+  // With overrides, the loader ignores a sentence or a claim that names a removed part. In a file, that is an error.
+  const YamlPath result{"result"}, claim{"show", "claim"};
+  EditedText text;
+  for (const std::vector<YamlPath>& outdated :
+       std::vector<std::vector<YamlPath>>{{}, {result}, {claim}, {result, claim}})
+    for (const Way way : {Way::natural, Way::strict}) {
+      text = with_tree(source.text, overridden_tree(file, options, way));
+      for (const YamlPath& path : outdated)
+        if (const YamlNode* value = yaml_at(file, path); text && value != nullptr)
+          text = commented_out(*text, path, *value);
+      if (!text) continue;
+      ScenarioText edited = source;
+      edited.text = with_confirmations(*text, options.overrides);
+      text = text_if_valid(edited, {options.variant, {}});
+      if (text) return text;
+    }
+  return text;
+}
+
+}  // namespace orrery::moves

@@ -1,0 +1,17 @@
+// A report as JSON, which the window and the page also draw. docs/guide/weak-points.md describes the keys.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "analysis/weak_points/report.h"
+
+namespace orrery::weak_points {
+
+nlohmann::ordered_json report_json(const Report& report);
+
+// The positions of the cells in each row of the matrix. A zone or a surge has one cell, which spans the columns.
+std::vector<std::vector<std::size_t>> rows_of(const Report& report);
+// The cell's overrides for a shell: "--set run_for=5s --set ...".
+std::string option_of(const Cell& cell);
+
+}  // namespace orrery::weak_points

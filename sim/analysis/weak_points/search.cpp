@@ -1,0 +1,375 @@
+// The search goes in rounds. The first runs every cell, or tries its moments if it has several. Later ones repeat a
+// cell at its worst moment, with a longer fault, with more time to recover, or at another seed. Results are taken in
+// order, so the number of jobs changes nothing.
+#include "analysis/weak_points/search.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "analysis/weak_points/judgement.h"
+#include "analysis/weak_points/wording.h"
+#include "run/child_process.h"
+#include "scenario/faults/fault_reach.h"
+
+namespace orrery::weak_points {
+
+namespace {
+
+constexpr std::int64_t kProlongation = 4;
+// A fault that meets too few requests is prolonged at most so many times.
+constexpr int kLargerSamplesMax = 3;
+// A run with fewer Records than this is cheap, and may get a longer aftermath twice.
+constexpr std::uint64_t kCheapRecords = 150'000;
+constexpr std::string_view kLimitNote =
+    "To save time, some faults were not tried for longer, or followed to their recovery.";
+
+struct Setup {
+  Timing timing;
+  std::uint64_t seed = 1;
+  auto operator<=>(const Setup&) const = default;
+};
+
+// The work on one cell.
+struct Inquiry {
+  Probe probe;
+  Setup next = {};
+  bool has_longer_fault = false;
+  int longer_aftermaths = 0, larger_samples = 0;
+  std::optional<Observation> unconfirmed = {};  // while the cell runs at another seed
+  std::vector<Moment> moments = {};             // until one of them is chosen
+  std::vector<double> damage = {};              // at each moment that has been tried
+};
+
+struct Trial {
+  Setup setup;
+  std::optional<std::size_t> cell;  // nothing for a run without a fault
+  std::optional<Moment> moment = {};
+};
+
+// Empty if the scenario's last fault can affect one of its targets.
+std::string why_pointless(const Scenario& scenario) {
+  const Fault& fault = scenario.faults.back();
+  if (!std::holds_alternative<Selector>(fault.target)) return {};
+  std::string why;
+  for (const Selector* term : std::get<Selector>(fault.target).terms()) {
+    const auto group = std::ranges::find(scenario.groups, term->group, &Group::name);
+    if (group == scenario.groups.end() || why_unaffected(fault, *group).empty()) return {};
+    why = fmt::format("{} {}", group->name, why_unaffected(fault, *group));
+  }
+  return why;
+}
+
+explain::Assumptions ranked_for(const Cell& cell, const explain::Assumptions& all, const SystemGraph& system) {
+  const std::vector<HarmedOperation>& operations = cell.effect.operations;
+  findings::GroupSet clients, hit;
+  for (const GroupSpec& group : system.groups()) {
+    if (operations.empty() ? group.kind->has_operations
+                           : std::ranges::count(operations, group.name, &HarmedOperation::client) > 0)
+      clients.insert(&group);
+    if (group.name == cell.target && cell.stress != Stress::zone_lost) hit.insert(&group);
+  }
+  return explain::ranked_by_path(all, system, clients, hit);
+}
+
+// That of the first headline, or else the one with the worst outcome; nullptr if no fault did harm.
+const Cell* leading_cell(const Report& report) {
+  if (const auto headlines = headlines_of(report); !headlines.empty()) return &report.cells[headlines.front().cell];
+  const Cell* worst = nullptr;
+  for (const Cell& cell : report.cells)
+    if (!cell.effect.is_harmless() && (worst == nullptr || cell.effect.severity() < worst->effect.severity()))
+      worst = &cell;
+  return worst;
+}
+
+void add_assumptions(Report& report, const Scenario& scenario) {
+  report.assumed = explain::assumptions_of(scenario);
+  if (report.assumed.empty()) return;
+  const SystemGraph& system = system_of(scenario.groups.front().values);
+  for (Cell& cell : report.cells) cell.assumed = explain::assumed_path_note(ranked_for(cell, report.assumed, system));
+  const Cell* leading = leading_cell(report);
+  if (leading != nullptr) report.assumed = ranked_for(*leading, report.assumed, system);
+  report.notes.push_back(
+      explain::assumptions_note(report.assumed, leading != nullptr ? fmt::format("\"{}\"", title_of(*leading)) : ""));
+}
+
+class Search {
+ public:
+  Search(const ParsedScenario& parsed, const Scenario& scenario, const Request& request)
+      : parsed_(parsed),
+        scenario_(scenario),
+        request_(request),
+        report_{scenario.name, scenario.variant, request.seed.value_or(scenario.seed)} {
+    for (Probe& probe : probes_of(scenario)) {
+      report_.cells.push_back(probe.cell);
+      inquiries_.push_back({std::move(probe)});
+    }
+    if (!calm_overrides(scenario, scenario.run_for).empty())
+      report_.notes.emplace_back("The scenario's own faults and commands are switched off.");
+  }
+
+  tl::expected<Report, RunError> run() {
+    report_.planned = inquiries_.size() + 1;
+    tell_progress();
+    run_pilot();
+    if (!error_ && !is_cancelled()) run_survey();
+    while (!error_ && !is_cancelled() && std::ranges::any_of(report_.cells, is_open)) run_round();
+    if (error_ && !is_cancelled()) return tl::unexpected(*error_);
+    report_.is_cut_short = std::ranges::any_of(report_.cells, is_open);
+    add_assumptions(report_, scenario_);
+    return report_;
+  }
+
+ private:
+  using Result = tl::expected<ObservedRun, RunError>;
+
+  static bool is_open(const Cell& cell) { return cell.state < Cell::State::done; }
+  bool is_cancelled() const { return request_.is_cancelled != nullptr && request_.is_cancelled(); }
+  void tell_progress() const {
+    if (request_.on_progress) request_.on_progress(report_);
+  }
+
+  tl::expected<Scenario, Diagnostics> load(const moves::Overrides& overrides) const {
+    LoadOptions options = request_.load;
+    options.overrides.insert(options.overrides.end(), overrides.begin(), overrides.end());
+    return parsed_.load(options);
+  }
+
+  Probe probe_of(std::size_t position, const std::optional<Moment>& moment) const {
+    return moment ? aimed_at(*moment, inquiries_[position].probe) : inquiries_[position].probe;
+  }
+
+  // The child loads the scenario, so the parent holds only one.
+  ChildBody<ObservedRun> body_of(const Trial& trial, bool is_pilot = false) const {
+    return [this, trial, is_pilot]() -> tl::expected<ObservedRun, std::string> {
+      const Timing& timing = trial.setup.timing;
+      const auto changed = load(trial.cell ? fault_overrides(scenario_, probe_of(*trial.cell, trial.moment), timing)
+                                           : calm_overrides(scenario_, timing.length()));
+      if (!changed) return tl::unexpected(changed.error().str());
+      if (std::string why = trial.cell ? why_pointless(*changed) : ""; !why.empty())
+        return tl::unexpected(std::move(why));
+      return observed_run(*changed, trial.setup.seed, timing, is_pilot);
+    };
+  }
+
+  void run_pilot() {
+    const Trial pilot{{{{}, scenario_.run_for, {}}, report_.seed}, {}};
+    const auto take_pilot = [&](std::size_t, Result result) {
+      ++report_.runs;
+      if (result)
+        plan(scale_of(scenario_, observation_of(scenario_, *std::move(result))));
+      else
+        error_ = result.error();
+      return true;
+    };
+    launch_all_as<ObservedRun>(1, [&](std::size_t) { return body_of(pilot, true); }, take_pilot,
+                               {.is_cancelled = request_.is_cancelled});
+  }
+
+  void plan(const Scale& scale) {
+    spare_records_ = sample_records_ = scale.spare_records;
+    // The times in a scenario can rule out a shorter run. A small saving is not worth undecided expectations.
+    const bool can_shorten = load(calm_overrides(scenario_, scale.calm + scale.step)).has_value();
+    for (Inquiry& inquiry : inquiries_) {
+      Timing timing = timing_of(scenario_, inquiry.probe, scale);
+      const Duration rest = scenario_.run_for - timing.length();
+      if (rest > Duration() && (!can_shorten || rest <= timing.aftermath)) timing.aftermath = timing.aftermath + rest;
+      inquiry.next = {timing, report_.seed};
+    }
+  }
+
+  // One run without a fault shows the moments of all groups.
+  void run_survey() {
+    Timing longest;
+    for (const Inquiry& inquiry : inquiries_)
+      if (is_aimed(inquiry.probe.cell.stress)) longest = std::max(longest, inquiry.next.timing);
+    if (longest == Timing()) return;
+    const auto survey = [&]() -> tl::expected<Moments, std::string> {
+      const auto calm = load(calm_overrides(scenario_, longest.length()));
+      if (!calm) return tl::unexpected(calm.error().str());
+      return find_moments(*calm, report_.seed, longest.calm);
+    };
+    const auto take_moments = [&](std::size_t, const tl::expected<Moments, RunError>& moments) {
+      ++report_.runs;
+      if (!moments) error_ = moments.error();
+      for (std::size_t i = 0; moments && i < inquiries_.size(); ++i) {
+        Inquiry& inquiry = inquiries_[i];
+        inquiry.moments = moments_for(inquiry.probe, *moments);
+        if (inquiry.moments.size() == 1) choose_moment(i, 0);
+        if (inquiry.moments.empty() && inquiry.probe.faults.empty())
+          take_refusal(i, inquiry.probe.cell.target + " handled no write");
+      }
+      return true;
+    };
+    launch_all_as<Moments>(1, [&](std::size_t) { return survey; }, take_moments,
+                           {.is_cancelled = request_.is_cancelled});
+  }
+
+  void choose_moment(std::size_t position, std::size_t chosen) {
+    Inquiry& inquiry = inquiries_[position];
+    const std::vector<Moment> moments = std::exchange(inquiry.moments, {});
+    inquiry.probe = aimed_at(moments.at(chosen), inquiry.probe);
+    inquiry.next.timing = aimed_at(moments[chosen], inquiry.next.timing);
+    report_.cells[position].aim = aim_text(moments[chosen], moments.size());
+  }
+
+  // The cell keeps the first of the moments with the most damage.
+  void take_damage(std::size_t position, double damage) {
+    std::vector<double>& all = inquiries_[position].damage;
+    all.push_back(damage);
+    if (all.size() == inquiries_[position].moments.size())
+      choose_moment(position, static_cast<std::size_t>(std::ranges::max_element(all) - all.begin()));
+  }
+
+  void run_round() {
+    std::vector<Trial> trials;
+    std::set<Setup> planned;
+    for (std::size_t i = 0; i < inquiries_.size(); ++i) {
+      if (!is_open(report_.cells[i])) continue;
+      const Setup& setup = inquiries_[i].next;
+      for (const Moment& moment : inquiries_[i].moments)
+        trials.push_back({{aimed_at(moment, setup.timing), setup.seed}, i, moment});
+      if (!inquiries_[i].moments.empty()) continue;
+      if (!baselines_.contains(setup) && planned.insert(setup).second) trials.push_back({setup, {}});
+      trials.push_back({setup, i});
+    }
+    report_.planned = report_.runs + trials.size();
+    const auto take_next = [&](std::size_t number, Result result) {
+      take(trials[number], std::move(result));
+      ++report_.runs;
+      tell_progress();
+      return !error_;
+    };
+    launch_all_as<ObservedRun>(trials.size(), [&](std::size_t number) { return body_of(trials[number]); }, take_next,
+                               {.jobs = request_.jobs, .is_cancelled = request_.is_cancelled});
+  }
+
+  void take(const Trial& trial, Result result) {
+    if (!result && (result.error().kind != RunError::Kind::input || baselines_.empty())) {
+      error_ = result.error();
+      if (trial.cell) error_->text += fmt::format(" ({})", title_of(report_.cells[*trial.cell]));
+    } else if (!trial.cell) {
+      if (result) take_baseline(trial.setup, observation_of(scenario_, *std::move(result)));
+    } else if (trial.moment) {
+      take_damage(*trial.cell, result ? run_outcome(scenario_, result->run)[Cost::damaged] : 0);
+    } else if (!result || !baselines_.contains(trial.setup)) {
+      take_refusal(*trial.cell, result ? "the run without the fault gave no result" : result.error().text);
+    } else if (trial.setup.seed == report_.seed) {
+      take_run(*trial.cell, observation_of(scenario_, *std::move(result)));
+    } else {
+      take_confirmation(*trial.cell, observation_of(scenario_, *std::move(result)));
+    }
+  }
+
+  void take_baseline(const Setup& setup, Observation baseline) {
+    if (baselines_.empty()) {
+      const std::string trouble = trouble_note(baseline);
+      report_.is_healthy = trouble.empty();
+      for (const std::string& note : {trouble, coverage_note(baseline)})
+        if (!note.empty()) report_.notes.push_back(note);
+    }
+    baselines_.emplace(setup, std::move(baseline));
+  }
+
+  void take_refusal(std::size_t position, const std::string& why) {
+    Cell& cell = report_.cells[position];
+    std::vector<std::string>& faults = inquiries_[position].probe.faults;
+    if (cell.has_result()) {
+      cell.state = Cell::State::done;
+    } else if (faults.size() > 1) {
+      faults.erase(faults.begin());
+    } else {
+      cell.state = Cell::State::skipped;
+      cell.why_skipped = why.substr(0, why.find('\n'));
+    }
+  }
+
+  void judge(std::size_t position, const Observation& run, const std::vector<Cost>& dismissed = {}) {
+    Cell& cell = report_.cells[position];
+    cell.effect = effect_between(baselines_.at({cell.timing, report_.seed}), run, cell.timing, dismissed);
+    add_needs(cell.effect, inquiries_[position].probe, system_of(scenario_.groups.front().values));
+    cell.surprise = surprise_of(cell, inquiries_[position].longer_aftermaths > 0);
+  }
+
+  void take_run(std::size_t position, Observation run) {
+    Cell& cell = report_.cells[position];
+    Inquiry& inquiry = inquiries_[position];
+    cell.timing = inquiry.next.timing;
+    cell.overrides = fault_overrides(scenario_, inquiry.probe, cell.timing);
+    cell.fingerprint = run.fingerprint;
+    cell.state = Cell::State::provisional;
+    judge(position, run);
+    cell.has_few_requests =
+        meets_few_requests(inquiry.probe, baselines_.at(inquiry.next), system_of(scenario_.groups.front().values));
+    const auto [calm, fault, aftermath] = cell.timing;
+    if (!inquiry.has_longer_fault && is_building_up(cell, run) &&
+        prolong(inquiry, run, {calm, fault * kProlongation, aftermath * 2}, spare_records_)) {
+      inquiry.has_longer_fault = true;
+    } else if (!cell.effect.recovery && inquiry.longer_aftermaths < (run.records < kCheapRecords ? 2 : 1) &&
+               prolong(inquiry, run, {calm, fault, std::max(aftermath * kProlongation, fault)}, spare_records_)) {
+      ++inquiry.longer_aftermaths;
+    } else if (cell.has_few_requests && std::ranges::all_of(cell.effect.costs, &Effect::Added::may_be_chance) &&
+               inquiry.larger_samples < kLargerSamplesMax &&
+               prolong(inquiry, run, {calm, fault * kProlongation, aftermath}, sample_records_)) {
+      ++inquiry.larger_samples;
+    } else if (cell.effect.may_be_chance()) {
+      inquiry.unconfirmed = std::move(run);
+      ++inquiry.next.seed;
+    } else {
+      cell.state = Cell::State::done;
+    }
+  }
+
+  // There is only one surge, and it comes last, so it does not depend on what the others have left.
+  bool prolong(Inquiry& inquiry, const Observation& run, const Timing& timing, double& budget) {
+    const double records =
+        static_cast<double>(run.records) * timing.length().seconds() / inquiry.next.timing.length().seconds();
+    if (records > budget && inquiry.probe.cell.stress != Stress::surge) {
+      if (std::ranges::count(report_.notes, kLimitNote) == 0) report_.notes.emplace_back(kLimitNote);
+      return false;
+    }
+    budget -= records;
+    inquiry.next.timing = timing;
+    return true;
+  }
+
+  // A doubtful cost stands if the other seed has the same one or a worse one.
+  void take_confirmation(std::size_t position, const Observation& other) {
+    Cell& cell = report_.cells[position];
+    Inquiry& inquiry = inquiries_[position];
+    const std::optional<Observation> run = std::exchange(inquiry.unconfirmed, std::nullopt);
+    const Effect there = effect_between(baselines_.at(inquiry.next), other, cell.timing);
+    std::vector<Cost> dismissed;
+    for (const Effect::Added& added : cell.effect.costs) {
+      // A worse cost that this seed has too says nothing about a milder one.
+      const auto confirms = [&](const Effect::Added& one) {
+        return one.cost == added.cost || (one.cost < added.cost && !cell.effect.has(one.cost));
+      };
+      if (added.may_be_chance && std::ranges::none_of(there.costs, confirms)) dismissed.push_back(added.cost);
+    }
+    if (run && !dismissed.empty()) judge(position, *run, dismissed);
+    cell.state = Cell::State::done;
+  }
+
+  const ParsedScenario& parsed_;
+  const Scenario& scenario_;
+  const Request& request_;
+  Report report_;
+  std::vector<Inquiry> inquiries_;  // one for each cell
+  std::map<Setup, Observation> baselines_;
+  double spare_records_ = 0;
+  double sample_records_ = 0;  // a separate budget, so that idle groups cannot use up the other one
+  std::optional<RunError> error_;
+};
+
+}  // namespace
+
+tl::expected<Report, RunError> find_weak_points(const ScenarioText& text, const Request& request) {
+  const ParsedScenario parsed(text);
+  const auto scenario = parsed.load(request.load);
+  if (!scenario) return tl::unexpected(RunError{RunError::Kind::input, scenario.error().str()});
+  return Search(parsed, *scenario, request).run();
+}
+
+}  // namespace orrery::weak_points

@@ -1,0 +1,23 @@
+// Finds a system's weak points: it tries the same faults on every group, one at a time.
+#pragma once
+
+#include <functional>
+
+#include "analysis/weak_points/report.h"
+#include "run/launch.h"
+#include "scenario/loader.h"
+
+namespace orrery::weak_points {
+
+struct Request {
+  LoadOptions load = {};
+  std::optional<std::uint64_t> seed = {};                      // otherwise the scenario's
+  unsigned jobs = 1;                                           // does not affect the report
+  std::function<void(const Report& so_far)> on_progress = {};  // called at the start and after each run
+  bool (*is_cancelled)() = nullptr;                            // as for launch_all
+};
+
+// Blocks until the report is complete or cancelled. An invalid scenario gives RunError::Kind::input.
+tl::expected<Report, RunError> find_weak_points(const ScenarioText& text, const Request& request);
+
+}  // namespace orrery::weak_points

@@ -1,0 +1,38 @@
+// The words of a report, which the terminal, the window and the page share.
+#pragma once
+
+#include "analysis/weak_points/moments.h"
+#include "analysis/weak_points/observation.h"
+
+namespace orrery::weak_points {
+
+inline constexpr std::string_view kLegend =
+    "! marks what the call graph does not imply. Percentages count all requests during the fault.";
+
+std::string column_title(Stress stress);  // "All down"
+std::string row_title(const Cell& cell);  // "ads", "zone a lost"
+std::string title_of(const Cell& cell);   // "ads hung"
+// A few words for each cost.
+std::vector<std::string> labels_of(const Cell& cell, bool is_healthy);
+std::string label_of(const Cell& cell, bool is_healthy);  // "! 83% fail, waits 2 s"
+// A sentence on the cell's surprise, or else on its first cost, and one on its other costs.
+std::string sentence_of(const Cell& cell);
+// Sentences on each operation, the mechanism, the data and the recovery.
+std::vector<std::string> details_of(const Cell& cell);
+// For Cell::aim. The moment was chosen among `tried`.
+std::string aim_text(const Moment& moment, std::size_t tried);
+
+struct Headline {
+  std::size_t cell = 0;
+  std::string text;
+};
+// One for each surprise of each row; an aimed fault counts towards the row of its group. The worst of each
+// kind come first, so that the first few differ.
+std::vector<Headline> headlines_of(const Report& report);
+std::string summary_of(const Report& report);
+
+// Sentences on a run without faults; empty if it is healthy, or has enough requests of each operation.
+std::string trouble_note(const Observation& baseline);
+std::string coverage_note(const Observation& baseline);
+
+}  // namespace orrery::weak_points
