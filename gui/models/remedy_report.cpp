@@ -21,9 +21,9 @@ ListedRemedy listedRemedyOf(const QJsonValue& json) {
           .figures = json[u"figures"].toString(),
           .price = json[u"price"].toString(),
           .lesson = json[u"lesson"].toString(),
+          .holds = json[u"holds"].toString(),
           .left = json[u"left"].toDouble(),
-          .seedsHelped = json[u"seeds_helped"].toInt(),
-          .seeds = json[u"seeds"].toInt(),
+          .isFragile = json[u"fragile"].toBool(),
           .overrides = overridesInReport(json)};
 }
 
@@ -40,7 +40,9 @@ void addCauseLines(const QJsonValue& finding, std::vector<CauseLine>& lines) {
 }  // namespace
 
 RemedyReport remedyReportOf(const QJsonObject& json) {
-  RemedyReport report{.rejected = json[u"rejected"].toVariant().toStringList(), .summary = json[u"summary"].toString()};
+  RemedyReport report{.rejected = json[u"rejected"].toVariant().toStringList(),
+                      .summary = json[u"summary"].toString(),
+                      .runnersUp = json[u"runners_up"].toVariant().toStringList()};
   for (const auto& remedy : json[u"remedies"].toArray()) report.remedies.push_back(listedRemedyOf(remedy));
   for (const auto& finding : json[u"findings"].toArray()) addCauseLines(finding, report.causes);
   return report;

@@ -12,9 +12,9 @@ namespace orrery::gui {
 
 // The members are those of explain::Remedy.
 struct ListedRemedy {
-  QString name, detail, figures, price, lesson;
+  QString name, detail, figures, price, lesson, holds;
   double left = 0;
-  int seedsHelped = 0, seeds = 0;
+  bool isFragile = false;  // it suits only the user's fault
   moves::Overrides overrides = {};
 
   bool operator==(const ListedRemedy&) const = default;
@@ -33,6 +33,7 @@ struct RemedyReport {
   std::vector<CauseLine> causes = {};  // empty if nothing went wrong
   QStringList rejected = {};
   QString summary = {};
+  QStringList runnersUp = {};
 };
 
 // Reads what explain::report_json() writes.

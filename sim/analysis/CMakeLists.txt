@@ -1,3 +1,3 @@
-foreach(folder moves fuzz explain weak_points)
+foreach(folder moves fuzz trials explain weak_points)
   add_subdirectory(${folder})
 endforeach()

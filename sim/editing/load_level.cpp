@@ -26,16 +26,20 @@ std::string perSecondText(double rate) {
   return rate >= 100 ? fmt::format("{:.0f}/s", rate) : fmt::format("{:.3g}/s", rate);
 }
 
+std::int64_t scaledCount(std::int64_t count, double factor) {
+  return std::max(1LL, std::llround(static_cast<double>(count) * factor));
+}
+
 // Empty for an argument that does not grow with the load.
 std::string scaledArgument(const ParameterValues& arguments, const Parameter& argument, double factor) {
   if (argument.type == ParameterType::rate) return perSecondText(arguments.number(argument.path) * factor);
   if (argument.type != ParameterType::integer) return {};
-  return std::to_string(std::max(1LL, std::llround(static_cast<double>(arguments.integer(argument.path)) * factor)));
+  return std::to_string(scaledCount(arguments.integer(argument.path), factor));
 }
 
 }  // namespace
 
-LoadLevel loadLevelOf(const Scenario& scenario) {
+LoadLevel loadLevelOf(const Scenario& scenario, double factor) {
   double rate = 0;
   std::int64_t users = 0;
   bool varies = false;
@@ -48,8 +52,8 @@ LoadLevel loadLevelOf(const Scenario& scenario) {
     double peak = 0;
     for (const Parameter& argument : arguments->declared())
       if (argument.type == ParameterType::rate) peak = std::max(peak, arguments->number(argument.path));
-    rate += group.count * peak * (form == "sessions" ? arguments->number("requests") : 1);
-    if (form == "closed") users += group.count * arguments->integer("outstanding");
+    rate += group.count * factor * peak * (form == "sessions" ? arguments->number("requests") : 1);
+    if (form == "closed") users += group.count * scaledCount(arguments->integer("outstanding"), factor);
     varies |= form == "burst" || form == "ramp";
     is_base |= form == "trace";
   }
@@ -74,6 +78,20 @@ EditedText withLoadScaled(const Scenario& scenario, double factor) {
     if (!text) break;
   }
   return text;
+}
+
+std::vector<std::pair<std::string, std::string>> loadOverrides(const Scenario& scenario, double factor) {
+  std::vector<std::pair<std::string, std::string>> overrides;
+  for (const Group& group : scenario.groups) {
+    const Parameter* arrivals = arrivalsOf(group);
+    if (arrivals == nullptr || factor == 1) continue;
+    const ParameterValues& arguments = *group.values.form(arrivals->path).arguments;
+    for (const Parameter& argument : arguments.declared())
+      if (std::string scaled = scaledArgument(arguments, argument, factor); !scaled.empty())
+        overrides.emplace_back(fmt::format("system.{}.{}.{}", group.name, arrivals->path, argument.path),
+                               std::move(scaled));
+  }
+  return overrides;
 }
 
 }  // namespace orrery::gui

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "scenario/document/yaml_edit.h"
 #include "scenario/scenario.h"
@@ -13,8 +15,11 @@ struct LoadLevel {
   std::string text = {};  // "300/s and 12 users"
 };
 
-LoadLevel loadLevelOf(const Scenario& scenario);
+// With a `factor`, it is the level that withLoadScaled() gives.
+LoadLevel loadLevelOf(const Scenario& scenario, double factor = 1);
 // The scenario's text with every arrival rate, burst size and number of closed-loop users multiplied.
 EditedText withLoadScaled(const Scenario& scenario, double factor);
+// The same change as overrides, each a path and a value.
+std::vector<std::pair<std::string, std::string>> loadOverrides(const Scenario& scenario, double factor);
 
 }  // namespace orrery::gui

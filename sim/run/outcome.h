@@ -84,6 +84,7 @@ std::string_view light_name(Light light);  // "amber"
 std::string_view cost_name(Cost cost);     // that of its enumerator
 
 std::string_view cost_label(Cost cost);                         // "Failed requests"
+std::string_view cost_tag(Cost cost);                           // it follows the figure: "failed"
 std::string cost_figure(const RunOutcome& outcome, Cost cost);  // "716", "9%", "12 s"
 std::string cost_text(const RunOutcome& outcome, Cost cost);    // "716 requests failed", "no request failed"
 std::string workers_figure(double capacity);                    // "12", "unlimited"

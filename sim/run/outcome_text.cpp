@@ -45,6 +45,15 @@ std::string_view cost_name(Cost cost) { return words_of_cost(cost).name; }
 
 std::string_view cost_label(Cost cost) { return words_of_cost(cost).label; }
 
+std::string_view cost_tag(Cost cost) {
+  switch (cost) {
+    case Cost::damaged: return "data errors";
+    case Cost::job_runs: return "bad job runs";
+    case Cost::leadership: return "without one leader";
+    default: return cost_name(cost);
+  }
+}
+
 std::string_view light_name(Light light) {
   constexpr std::array<std::string_view, 3> kNames{"green", "amber", "red"};
   return kNames.at(static_cast<std::size_t>(light));

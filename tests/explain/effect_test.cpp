@@ -66,6 +66,12 @@ TEST_CASE("a few waits are not worth many substitutes") {
 
 TEST_CASE("nearly equal outcomes rank alike, but a little damage is worse than none") {
   const Effect original = costing(failing(1000), Cost::damaged, 500);
+  const auto equally_best = [](const Effect& before, const std::vector<Effect>& effects) {
+    std::vector<Steps> steps;
+    steps.reserve(effects.size());
+    for (const Effect& effect : effects) steps.push_back(steps_of(before, before, effect));
+    return explain::equally_best(steps);
+  };
   using Positions = std::vector<std::size_t>;
   CHECK(equally_best(original, {failing(200), failing(20), failing(0)}) == Positions{1, 2});
   CHECK(equally_best(original, {costing(failing(0), Cost::late, 900), failing(20)}) == Positions{1});

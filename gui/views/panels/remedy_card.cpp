@@ -54,9 +54,8 @@ RemedyCard::RemedyCard(ListedRemedy remedy, Role role, bool hasExports, QWidget*
   column->addLayout(makeTitleRow());
   column->addWidget(makeTextLabel(remedy_.detail, picture::Ink::text));
   column->addWidget(new RemainingHarmBar(remedy_.left));
-  column->addLayout(makeFigureRow());
-  if (remedy_.seeds == 0)
-    column->addWidget(makeTextLabel(tr("The harm was too rare to test at other seeds."), picture::Ink::quiet));
+  column->addWidget(makeTextLabel(remedy_.figures, remedy_.isFragile ? picture::Ink::text : picture::Ink::good, true));
+  column->addWidget(makeTextLabel(remedy_.holds, remedy_.isFragile ? picture::Ink::refusing : picture::Ink::text));
   column->addWidget(makeTextLabel(tr("Price: %1").arg(remedy_.price), picture::Ink::quiet));
   column->addLayout(makeButtonRow(hasExports));
   for (Pill* button : findChildren<Pill*>()) button->setAccessibleDescription(remedy_.name);
@@ -75,16 +74,6 @@ QLayout* RemedyCard::makeTitleRow() {
   lesson->setToolTip(tr("Open %1 in a new window").arg(remedy_.lesson));
   connect(lesson, &Pill::clicked, this, &RemedyCard::lessonWanted);
   row->addWidget(lesson, 0, Qt::AlignTop);
-  return row;
-}
-
-QLayout* RemedyCard::makeFigureRow() const {
-  auto* row = new QHBoxLayout;
-  row->addWidget(makeTextLabel(remedy_.figures, picture::Ink::good, true), 1);
-  if (remedy_.seeds == 0) return row;
-  QLabel* seeds = makeTextLabel(tr("%1 of %2 seeds").arg(remedy_.seedsHelped).arg(remedy_.seeds), picture::Ink::quiet);
-  seeds->setWordWrap(false);
-  row->addWidget(seeds, 0, Qt::AlignTop);
   return row;
 }
 

@@ -38,7 +38,6 @@ class RemedyCard final : public QFrame {
 
  private:
   QLayout* makeTitleRow();
-  QLayout* makeFigureRow() const;
   QLayout* makeButtonRow(bool hasExports);
   void enableButtons();
 

@@ -130,6 +130,7 @@ QWidget* RemedyPanel::makeBody() {
   cardColumn_ = new QVBoxLayout;
   cardColumn_->setSpacing(8);
   error_ = makeTextLabel({}, picture::Ink::refusing);
+  runnersUp_ = makeTextLabel({}, picture::Ink::quiet);
   rejected_ = new FoldedList(body);
   causes_ = new FoldedList(body);
   summary_ = makeTextLabel({}, picture::Ink::quiet, false, 12);
@@ -139,7 +140,7 @@ QWidget* RemedyPanel::makeBody() {
   column->setContentsMargins(18, 0, 4, 8);
   column->setSpacing(4);
   column->addLayout(cardColumn_);
-  for (QWidget* part : QList<QWidget*>{error_, rejected_, causes_}) column->addWidget(part);
+  for (QWidget* part : QList<QWidget*>{error_, runnersUp_, rejected_, causes_}) column->addWidget(part);
   auto* lastRow = new QHBoxLayout;
   lastRow->addWidget(summary_, 1);
   lastRow->addWidget(search_, 0, Qt::AlignLeft | Qt::AlignTop);
@@ -183,7 +184,8 @@ void RemedyPanel::showStatus() {
   search_->setPrimary(!desk_.hasSearch());
   error_->setText(state.error);
   summary_->setText(state.isComplete && !desk_.applied() ? state.report.summary : QString());
-  for (QLabel* label : {error_, summary_}) label->setVisible(!label->text().isEmpty());
+  runnersUp_->setText(state.report.runnersUp.join(u'\n'));
+  for (QLabel* label : {error_, runnersUp_, summary_}) label->setVisible(!label->text().isEmpty());
 }
 
 // A card is never moved or refilled. From the first difference on, new cards replace the old ones.

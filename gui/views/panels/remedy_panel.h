@@ -45,7 +45,7 @@ class RemedyPanel final : public QWidget {
   RemedyDesk& desk_;
   RemedyReport shown_;
   std::optional<ListedRemedy> shownApplied_;
-  QLabel *status_ = nullptr, *error_ = nullptr, *summary_ = nullptr;
+  QLabel *status_ = nullptr, *error_ = nullptr, *runnersUp_ = nullptr, *summary_ = nullptr;
   QProgressBar* progress_ = nullptr;
   Pill *cancel_ = nullptr, *search_ = nullptr;
   QVBoxLayout* cardColumn_ = nullptr;

@@ -1,1 +1,1 @@
-orrery_library(explain cold LINKS orrery_run orrery_moves)
+orrery_library(explain cold LINKS orrery_trials PRIVATE_LINKS orrery_editing)

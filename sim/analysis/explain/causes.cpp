@@ -6,6 +6,7 @@
 
 #include "analysis/explain/candidates.h"
 #include "analysis/explain/inquiry.h"
+#include "editing/load_level.h"
 #include "findings/text.h"
 #include "run/fault_names.h"
 #include "run/outcome_change.h"
@@ -42,8 +43,7 @@ Overrides disabling(const Faults& faults) {
 Faults enabled_among(const std::vector<Fault>& named, const Scenario& scenario) {
   Faults enabled;
   for (const Fault& fault : named)
-    if (fault.verb != nullptr ? fault.is_enabled : scenario.nemesis && scenario.nemesis->values.boolean("enabled"))
-      enabled.push_back(&fault);
+    if (fault.verb != nullptr ? fault.is_enabled : trials::has_nemesis(scenario)) enabled.push_back(&fault);
   return enabled;
 }
 
@@ -89,7 +89,7 @@ class CauseSearch {
   }
 
   void blame_faults(double nearly_gone) {
-    std::vector<Trial> singles;
+    std::vector<Rerun> singles;
     for (const Fault* fault : all_) singles.push_back({disabling({fault})});
     reruns_.run(singles);
     Faults needed, contributing;
@@ -158,12 +158,12 @@ class CauseSearch {
   // Makes the run. A fault that remains may then have no target, such as the restart of a node that has not crashed.
   Overrides without(const Faults& removed) {
     Overrides overrides = disabling(removed);
-    reruns_.run({Trial{overrides}});
+    reruns_.run({Rerun{overrides}});
     if (reruns_.result({overrides}) != nullptr) return overrides;
     for (const Fault* fault : all_)
       if (fault->verb != nullptr && !fault->optional && std::ranges::count(removed, fault) == 0)
         overrides.emplace_back(fmt::format("faults.{}.optional", fault->id), "true");
-    reruns_.run({Trial{overrides}});
+    reruns_.run({Rerun{overrides}});
     return overrides;
   }
 
@@ -207,7 +207,7 @@ class CauseSearch {
     const Evidence evidence(inquiry_.finding, reruns_.scenario(), *reruns_.result());
     for (const Candidate& one : setting_candidates(reruns_.scenario())) {
       if (!one.is_defect || (one.bears_on & evidence.sought()) == 0) continue;
-      reruns_.run({Trial{one.overrides}});
+      reruns_.run({Rerun{one.overrides}});
       const double left = amount_in(inquiry_, reruns_.result({one.overrides}));
       if (left > kNearlyGone * inquiry_.amount) continue;
       inquiry_.lines.push_back(
@@ -219,20 +219,8 @@ class CauseSearch {
 
   void blame_load_or_design() {
     if (blame_defect()) return;
-    Overrides halved;
-    for (const GroupSpec& group : reruns_.system().groups())
-      for (const Parameter& setting : group.values.declared()) {
-        if (!group.kind->has_operations || setting.forms == nullptr || !group.values.has(setting.path)) continue;
-        const ParameterValues& arguments = *group.values.form(setting.path).arguments;
-        // The rate of bursts is only that within each.
-        if (arguments.has("size") && arguments.has("every"))
-          halved.emplace_back(fmt::format("system.{}.{}.size", group.name, setting.path),
-                              std::to_string((arguments.integer("size") + 1) / 2));
-        if (arguments.has("rate"))
-          halved.emplace_back(fmt::format("system.{}.{}.rate", group.name, setting.path),
-                              fmt::format("{}/s", arguments.number("rate") / 2));
-      }
-    reruns_.run({Trial{halved}});
+    const Overrides halved = gui::loadOverrides(reruns_.scenario(), 0.5);
+    reruns_.run({Rerun{halved}});
     const double left = amount_in(inquiry_, reruns_.result({halved}));
     const bool is_load =
         (left <= kNearlyGone * inquiry_.amount || is_normal(2 * left)) && !differs_by_chance(halved, {});
@@ -263,10 +251,6 @@ class CauseSearch {
 };
 
 }  // namespace
-
-Overrides without_faults(const Scenario& scenario) {
-  return disabling(enabled_among(named_faults(scenario.faults, scenario.nemesis), scenario));
-}
 
 void find_causes(Inquiry& inquiry, Reruns& reruns) { CauseSearch(inquiry, reruns).run(); }
 

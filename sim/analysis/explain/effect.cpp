@@ -11,34 +11,24 @@ namespace orrery::explain {
 
 namespace {
 
-// The findings do not tell the late requests of an incident in which most fail. So a failure counts as late too.
-double burden(Cost cost, const RunOutcome& outcome) {
-  return outcome[cost] + (cost == Cost::late ? outcome[Cost::failed] : 0);
-}
-
 void scale(RunOutcome& outcome, Cost cost, double factor) {
   outcome[cost] = std::round(outcome[cost] * factor);
   for (CostPart& part : outcome.parts)
     if (part.cost == cost) part.amount = std::round(part.amount * factor);
 }
 
-// The credited outcome, then the other findings, each in the order of the costs.
-using Steps = std::array<double, 2 * kCosts.size()>;
+}  // namespace
 
-Steps steps_of(const Effect& original, const Effect& changed) {
-  const RunOutcome outcome = credited(original, changed);
-  Steps steps = {};
-  for (const Cost cost : kCosts)
-    steps.at(static_cast<std::size_t>(cost)) = outcome[cost] / ranking_unit(cost, original.outcome);
-  // A little damage is not the same as none.
-  if (outcome[Cost::damaged] > 0) steps.at(static_cast<std::size_t>(Cost::damaged)) += 1;
-  for (std::size_t i = 0; i < original.findings.size(); ++i)
-    if (const Effect::Part& part = original.findings[i]; !part.counts_requests)
-      steps.at(kCosts.size() + static_cast<std::size_t>(part.cost)) += share_left(original, changed, i) / kNearlyGone;
-  return steps;
+Effect effect_of(const RunOutcome& outcome, const RunResult& result) {
+  Effect effect{.outcome = outcome, .has_growing_queue = !result.load.growing.empty()};
+  for (const RunFinding& finding : result.findings)
+    if (finding.kind == Harm::overdue_requests && finding.is_ongoing) effect.stuck += finding.amount;
+  return effect;
 }
 
-}  // namespace
+double burden(Cost cost, const RunOutcome& outcome) {
+  return outcome[cost] + (cost == Cost::late ? outcome[Cost::failed] : 0);
+}
 
 double ranking_unit(Cost cost, const RunOutcome& original) {
   double least = 0.5;
@@ -108,12 +98,23 @@ Decision decision_between(const Effect& before, const Effect& after) {
   return std::nullopt;
 }
 
-std::vector<std::size_t> equally_best(const Effect& original, const std::vector<Effect>& effects) {
-  ORRERY_CHECK(!effects.empty(), "something to choose from");
-  std::vector<Steps> steps;
-  steps.reserve(effects.size());
-  for (const Effect& effect : effects) steps.push_back(steps_of(original, effect));
-  std::vector<std::size_t> best(effects.size());
+Steps steps_of(const Effect& scale, const Effect& before, const Effect& after) {
+  const RunOutcome outcome = credited(before, after);
+  Steps steps = {};
+  for (const Cost cost : kCosts)
+    steps.at(static_cast<std::size_t>(cost)) = outcome[cost] / ranking_unit(cost, scale.outcome);
+  // A little damage is not the same as none.
+  if (outcome[Cost::damaged] > 0) steps.at(static_cast<std::size_t>(Cost::damaged)) += 1;
+  for (std::size_t i = 0; i < scale.findings.size(); ++i)
+    if (const Effect::Part& part = scale.findings[i]; !part.counts_requests && part.amount > 0)
+      steps.at(kCosts.size() + static_cast<std::size_t>(part.cost)) +=
+          after.findings.at(i).amount / part.amount / kNearlyGone;
+  return steps;
+}
+
+std::vector<std::size_t> equally_best(const std::vector<Steps>& steps) {
+  ORRERY_CHECK(!steps.empty(), "something to choose from");
+  std::vector<std::size_t> best(steps.size());
   std::iota(best.begin(), best.end(), 0);
   for (std::size_t measure = 0; measure < Steps().size(); ++measure) {
     const auto steps_at = [&](std::size_t position) { return steps[position].at(measure); };

@@ -1,6 +1,7 @@
 // Judges a change by the outcome of the whole system (run/outcome_change.h), and by the findings that are explained.
 #pragma once
 
+#include <array>
 #include <optional>
 #include <vector>
 
@@ -26,6 +27,12 @@ struct Effect {
   bool has_growing_queue = false;   // then such requests will fail later
 };
 
+// Without its `findings`.
+Effect effect_of(const RunOutcome& outcome, const RunResult& result);
+
+// The findings do not tell the late requests of an incident in which most fail. So a failure counts as late too.
+double burden(Cost cost, const RunOutcome& outcome);
+
 // Where a finding ranks among the costs. A missed expectation ranks with the mild ones.
 inline Cost rank_of(const RunFinding& finding) { return cost_of(finding).value_or(Cost::degraded); }
 
@@ -50,8 +57,13 @@ bool degrades_more_than_it_saves(const Effect& before, const Effect& after);
 // How much of a cost is little beside the original harm. The ranking tells remedies apart in such units.
 double ranking_unit(Cost cost, const RunOutcome& original);
 
-// The positions of the best effects. Each cost in turn rules out those that are more than a unit from the least, or
-// half a unit for damage and failures. The other findings come next. Capacity is left to the caller.
-std::vector<std::size_t> equally_best(const Effect& original, const std::vector<Effect>& effects);
+// The credited outcome, then the other findings, each in the order of the costs and in ranking units.
+using Steps = std::array<double, 2 * kCosts.size()>;
+// The units come from `scale`, so that runs of different lengths can be ranked together.
+Steps steps_of(const Effect& scale, const Effect& before, const Effect& after);
+
+// The positions of the best. Each cost in turn rules out those that are more than a unit from the least, or half a
+// unit for damage and failures. The other findings come next. Capacity is left to the caller.
+std::vector<std::size_t> equally_best(const std::vector<Steps>& steps);
 
 }  // namespace orrery::explain

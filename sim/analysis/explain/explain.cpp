@@ -7,6 +7,7 @@
 
 #include "analysis/explain/evidence.h"
 #include "analysis/explain/inquiry.h"
+#include "analysis/explain/limits.h"
 #include "findings/paths.h"
 #include "findings/text.h"
 #include "patterns/registry.h"
@@ -199,7 +200,7 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
   std::vector<std::string> minor;
   for (const Scenario& scenario : *variants) {
     Reruns reruns(parsed, scenario, request, report);
-    reruns.run({Trial()});
+    reruns.run({Rerun()});
     std::vector<Inquiry> inquiries = reruns.result() != nullptr ? inquiries_of(reruns) : std::vector<Inquiry>();
     add_gauges(inquiries, reruns);
     const RunResult* result = reruns.result();
@@ -216,6 +217,11 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
     if (result != nullptr && (!inquiries.empty() || variants->size() == 1)) {
       add_absorbed(report, reruns);
       add_minor_headlines(*result, !inquiries.empty(), minor);
+    }
+    // Where nothing goes wrong, the map shows how far the last variant is from its limits.
+    if (request.maps_limits && result != nullptr && (!inquiries.empty() || &scenario == &variants->back())) {
+      report.variant = scenario.variant;
+      report.limits = limits_of(report.remedies, reruns);
     }
     if (const auto& error = reruns.error()) return tl::unexpected(*error);
     is_undecided = is_undecided || result == nullptr || verdict_of(*result) == Verdict::undecided;

@@ -43,7 +43,26 @@ struct Explained {
   std::optional<std::size_t> follows = {};  // the position of a more severe finding with the same cause
 };
 
-// Up to three moves that improve the outcome of the whole system. Reruns at other seeds have confirmed it.
+// How far a remedy holds beyond the user's fault, the best first.
+enum class Holding : std::uint8_t {
+  cures,
+  reduces,
+  narrows,   // the harm is back at another moment or instance
+  outlasts,  // the harm is back in a longer fault
+  worsens,   // a longer fault, or more load, does more harm than without it
+};
+inline constexpr std::string_view kHoldingNames[] = {"cures", "reduces", "narrows", "outlasts", "worsens"};
+
+// A pair of runs with a relative of the user's fault.
+struct TestedRelative {
+  std::string text;  // "with a pause of 8 s"
+  std::uint64_t seed = 1;
+  Overrides untreated = {}, treated = {};  // as in Line
+  RunOutcome before = {}, after = {};
+  bool recovers = true;  // with the remedy
+};
+
+// Up to three moves that improve the outcome of the whole system. It has met the family of the user's fault.
 struct Remedy {
   std::string name;                     // "Circuit breaker and fallback"
   std::string detail;                   // "A timeout of 150 ms on eta → maps"
@@ -56,6 +75,34 @@ struct Remedy {
   Overrides overrides = {};             // as in Line
   std::string option = {};
   RunOutcome before = {}, after = {};  // at the report's seed
+  Holding holding = Holding::cures;
+  std::string holds = {};  // the same as a sentence, with its evidence
+  std::vector<TestedRelative> relatives = {};
+};
+
+// What a design suffers at several loads and lengths of the fault.
+struct LimitMap {
+  struct Cell {
+    enum class State : std::uint8_t { no_harm, recovers, never_recovers, not_run };
+    State state = State::not_run;
+    RunOutcome outcome = {};
+    Overrides overrides = {};  // as in Line; they include the remedy
+    bool has_growing_queue = false;
+  };
+  std::string title;                          // "As it is", or a remedy's name
+  std::vector<std::vector<Cell>> cells = {};  // by load and length
+};
+
+struct Limits {
+  struct Level {
+    double factor;
+    std::string label;  // "150/s", "2 s"
+  };
+  std::string headline = {};
+  std::string fault = {};           // the noun: "pause"; empty without a fault
+  std::vector<Level> loads = {};    // the highest first
+  std::vector<Level> lengths = {};  // the first is 0, which stands for no fault
+  std::vector<LimitMap> maps = {};  // the design, and then each remedy
 };
 
 struct Report {
@@ -68,6 +115,8 @@ struct Report {
   bool is_cut_short = false;  // by the limit on runs, or by cancellation
   std::string summary = {};   // closing sentences, never empty: the number of runs, or that nothing went wrong
   Assumptions assumed = {};   // those on the path of the first finding come first
+  std::vector<std::string> runners_up = {};  // sentences on the other changes that helped in the user's run
+  std::optional<Limits> limits = {};
 };
 
 struct Request {
@@ -76,6 +125,7 @@ struct Request {
   unsigned jobs = 1;                       // does not affect the report
   std::size_t runs_max = 200;              // at least 1
   bool seeks_remedies = true;
+  bool maps_limits = false;  // these runs do not count towards `runs_max`
   // Called after each run. `planned` grows as the search goes on. Returning false cancels it.
   std::function<bool(std::size_t done, std::size_t planned)> on_progress = {};
   // Called when the causes are known, and after each confirmed remedy. Later remedies can displace earlier ones.
@@ -86,10 +136,7 @@ struct Request {
 // Blocks until the report is complete. An invalid scenario gives RunError::Kind::input with the text to show.
 tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const Request& request);
 
-// {scenario, variant, seed, runs, cut_short, summary, findings: [{kind, subject, evidence, part, amount, text, lines:
-// [{type, label, text, overrides: [{path, value}], option, amount (or null), faults, adds}]}]}. `type` is the
-// enumerator's name. It also has rejected: [text], and remedies: [{name, detail, figures, left, price, lesson,
-// seeds_helped, seeds, moves, overrides, option, before, after}], and assumed (assumptions.h).
+// docs/reference/explain.md describes the keys.
 std::string report_json(const Report& report);
 
 }  // namespace orrery::explain

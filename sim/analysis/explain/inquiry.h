@@ -17,7 +17,7 @@ struct Inquiry : Explained {
 double amount_in(const Inquiry& inquiry, const RunResult* result);
 bool is_measured(const Inquiry& inquiry, const RunResult& result);
 // "lag of sink: 14 s → 4.3 s", for the amount in a rerun.
-std::string change_text(const Inquiry& inquiry, double amount);
+std::string change_text(const Inquiry& inquiry, double before, double amount);
 // A line that ends with the harm's figure in a rerun, which must have a result.
 Line rerun_line(Line::Type type, const std::string& text, const Inquiry& inquiry, const Overrides& overrides,
                 const Reruns& reruns);
@@ -25,8 +25,6 @@ Line rerun_line(Line::Type type, const std::string& text, const Inquiry& inquiry
 void find_causes(Inquiry& inquiry, Reruns& reruns);
 // For all findings at once, because a remedy is judged by the whole system.
 void find_remedies(std::vector<Inquiry>& inquiries, Reruns& reruns, const Request& request, Report& report);
-// The overrides that switch off all faults.
-Overrides without_faults(const Scenario& scenario);
 
 // The setting that the run blames, and what it does.
 std::string suspect_text(const RunFinding& finding);

@@ -11,9 +11,8 @@ namespace orrery::explain {
 
 namespace {
 
-// A plan must help at this many further seeds. A rare harm is sought at more of them.
-constexpr int kSeedsNeeded = 2;
-constexpr std::uint64_t kSeedsMax = 8;
+// So many runs are kept for each remedy that is shown, and for the design as it is.
+constexpr std::size_t kRunsOfFamily = 8;
 
 // Two values of a setting are one sort of change, and so is all capacity.
 bool is_same_sort(const Candidate& one, const Candidate& other) {
@@ -45,6 +44,21 @@ double fallback_share(const RunResult& result) {
   return highest;
 }
 
+Confirmation at_further_seeds(const Plan& plan) {
+  Confirmation found;
+  for (const Meeting& one : plan.meetings) {
+    if (one.kind != Meeting::Kind::chance && one.kind != Meeting::Kind::scripted) continue;
+    if (one.decision && is_worse_up_to(one.decision, plan.cost))
+      return {.objection = fmt::format("{}, {}", one.kind == Meeting::Kind::chance ? one.text : "after the run's end",
+                                       cost_text(one.after.outcome, one.decision->cost))};
+    if (one.kind != Meeting::Kind::chance || !has_harm(one, plan.meetings, plan.cost)) continue;
+    ++found.seeds;
+    found.helped += is_better(one.decision) ? 1 : 0;
+  }
+  if (found.seeds > 0 && found.helped == 0) found.objection = "it helped at no other seed or moment";
+  return found;
+}
+
 }  // namespace
 
 Overrides overrides_of(const Changes& changes) {
@@ -65,32 +79,38 @@ bool Plan::has_capacity() const { return std::ranges::any_of(changes, &Candidate
 Plans::Plans(const std::vector<Inquiry>& inquiries, Reruns& reruns)
     : inquiries_(inquiries),
       reruns_(reruns),
-      reserve_(std::min(reruns.runs_left() / 2, (kRemediesShown + 1) * (kSeedsNeeded + 1))),
-      original_(effect_of({}).value_or(Effect())) {}
+      reserve_(std::min(reruns.runs_left() / 2, (kRemediesShown + 1) * kRunsOfFamily)),
+      family_(inquiries, reruns) {
+  carry_out({&untreated_, 1}, reruns_);
+  original_ = untreated_.result ? effect_in(untreated_.outcome, *untreated_.result)
+                                : effect_in(reruns.outcome({}), *reruns.result());
+}
 
-std::optional<Effect> Plans::effect_of(const Trial& trial) const {
-  const RunResult* result = reruns_.result(trial);
-  if (result == nullptr) return std::nullopt;
-  Effect effect{reruns_.outcome(trial)};
+Effect Plans::effect_in(const RunOutcome& outcome, const RunResult& result) const {
+  Effect effect = effect_of(outcome, result);
   for (const Inquiry& inquiry : inquiries_)
-    effect.findings.push_back({rank_of(inquiry.finding), amount_in(inquiry, result),
+    effect.findings.push_back({rank_of(inquiry.finding), amount_in(inquiry, &result),
                                inquiry.finding.counts_requests() && !inquiry.gauge,
                                inquiry.gauge || inquiry.finding.is_minor || !cost_of(inquiry.finding)});
-  for (const RunFinding& finding : result->findings)
-    if (finding.kind == Harm::overdue_requests && finding.is_ongoing) effect.stuck += finding.amount;
-  effect.has_growing_queue = !result->load.growing.empty();
   return effect;
 }
 
+// A change that gains nothing while the user's run has load is not worth a longer load.
 void Plans::run(const std::vector<Changes>& wave) {
-  std::vector<Trial> trials;
-  trials.reserve(wave.size());
-  for (const Changes& changes : wave) trials.push_back({overrides_of(changes)});
-  reruns_.run(trials, reserve_);
-  for (const Changes& changes : wave)
-    if (const auto effect = effect_of({overrides_of(changes)}); effect && find(changes) == nullptr)
-      all_.push_back({changes, *effect, decision_between(original_, *effect),
-                      reruns_.result({overrides_of(changes)})->fingerprint});
+  std::vector<Trial> batch;
+  batch.reserve(wave.size());
+  for (const Changes& changes : wave) batch.push_back({.design = overrides_of(changes), .is_prolonged = false});
+  carry_out(batch, reruns_, reserve_);
+  for (std::size_t i = 0; i < wave.size(); ++i) {
+    const Trial& trial = batch[i];
+    if (!trial.result || find(wave[i]) != nullptr) continue;
+    const Effect effect = effect_in(trial.outcome, *trial.result);
+    Plan& plan = all_.emplace_back(
+        Plan{wave[i], effect, decision_between(original_, effect), trial.result->fingerprint, trial.last});
+    while (plan.lead + 1 < inquiries_.size() && (share_left(plan, plan.lead) > kReduced || is_by_product(plan.lead)))
+      ++plan.lead;
+    plan.cost = rank_of(inquiries_[plan.lead].finding);
+  }
 }
 
 const Plan* Plans::find(const Changes& changes) const {
@@ -120,12 +140,30 @@ bool Plans::helps(const Plan& plan) const {
   return false;
 }
 
+// A remedy that holds comes before one that suits only this fault, unless that one removes a more severe harm. More
+// machines come after a pattern that is enough.
+Plans::Grade Plans::grade_of(const Plan& plan) const {
+  const auto is_enough = [&](const Plan& other) {
+    return !other.has_capacity() && !other.is_fragile() && other.changes.size() <= kChangesMax && helps(other) &&
+           share_left(other, plan.lead) <= kNearlyGone;
+  };
+  const bool never_recovers = std::ranges::any_of(plan.meetings, [](const Meeting& one) {
+    return !one.recovers && (one.kind == Meeting::Kind::scripted || one.kind == Meeting::Kind::longer);
+  });
+  return {plan.holding() == Holding::worsens, plan.decision ? plan.decision->cost : plan.cost, plan.is_fragile(),
+          never_recovers, plan.has_capacity() && std::ranges::any_of(all_, is_enough)};
+}
+
 // At an equal outcome, a pattern comes before capacity, and fewer changes come before more.
-const Plan* Plans::best_of(const std::vector<const Plan*>& plans) const {
-  std::vector<Effect> effects;
-  effects.reserve(plans.size());
-  for (const Plan* plan : plans) effects.push_back(plan->effect);
-  return plans[std::ranges::min(equally_best(original_, effects), {}, [&](std::size_t position) {
+const Plan* Plans::best_of(std::vector<const Plan*> plans) const {
+  const auto grade = [this](const Plan* plan) { return grade_of(*plan); };
+  const auto best_grade = grade(std::ranges::min(plans, {}, grade));
+  std::erase_if(plans, [&](const Plan* plan) { return grade(plan) != best_grade; });
+  std::vector<Steps> steps;
+  steps.reserve(plans.size());
+  for (const Plan* plan : plans)
+    steps.push_back(family_steps(steps_of(original_, original_, plan->effect), plan->meetings, plan->cost));
+  return plans[std::ranges::min(equally_best(steps), {}, [&](std::size_t position) {
     const Plan& plan = *plans[position];
     const RunOutcome& outcome = plan.effect.outcome;
     return std::tuple(plan.has_capacity(), plan.changes.size(), outcome[Cost::failed], outcome.capacity);
@@ -139,6 +177,7 @@ bool Plans::has_needless_change(const Plan& plan) const {
       return std::ranges::count(plan.changes, change.overrides, &Candidate::overrides) > 0;
     };
     return part.changes.size() < plan.changes.size() && std::ranges::all_of(part.changes, is_in_plan) && helps(part) &&
+           (!part.is_fragile() || plan.is_fragile()) &&
            (!is_better(decision_between(part.effect, plan.effect)) ||
             degrades_more_than_it_saves(part.effect, plan.effect) || best_of({&part, &plan}) == &part);
   });
@@ -177,50 +216,44 @@ std::vector<const Plan*> Plans::chosen(bool only_confirmed) const {
 // Stale answers are a price and no objection, because a cache or a read model cannot work without them.
 std::string Plans::harm_without_faults(const Overrides& overrides) {
   // A move that copies a group copies its faults too.
-  const Trial healthy{without_faults(reruns_.scenario())},
+  const Rerun healthy{without_faults(reruns_.scenario())},
       changed{followed_by(overrides, without_faults(reruns_.load({overrides}).value()))};
   reruns_.run({healthy, changed});
-  const auto before = effect_of(healthy), after = effect_of(changed);
-  if (!before || !after) return "no run without faults was completed";
+  if (reruns_.result(healthy) == nullptr || reruns_.result(changed) == nullptr)
+    return "no run without faults was completed";
+  const Effect before = effect_in(reruns_.outcome(healthy), *reruns_.result(healthy)),
+               after = effect_in(reruns_.outcome(changed), *reruns_.result(changed));
   const double fallbacks = fallback_share(*reruns_.result(changed));
-  if (fallbacks > fallback_share(*reruns_.result(healthy)) + before->outcome.level(Cost::failed) + kNoticeableShare)
+  if (fallbacks > fallback_share(*reruns_.result(healthy)) + before.outcome.level(Cost::failed) + kNoticeableShare)
     return "without any fault, " + short_figure(MetricUnit::percent, fallbacks) + " of answers were degraded";
-  const Decision found = decision_between(*before, *after);
+  const Decision found = decision_between(before, after);
   if (!found || found->trend != Trend::worse || found->cost == Cost::degraded) return {};
-  return "without any fault, " + cost_text(after->outcome, found->cost);
+  return "without any fault, " + cost_text(after.outcome, found->cost);
 }
 
-Confirmation Plans::at_further_seeds(const Plan& plan) {
-  Confirmation found;
-  for (std::uint64_t offset = 1; offset <= kSeedsMax && found.helped < kSeedsNeeded; ++offset) {
-    const Trial unchanged{{}, offset}, changed{overrides_of(plan.changes), offset};
-    // At the first seeds, the plan must do no harm even where there is none to remove.
-    reruns_.run(offset <= kSeedsNeeded ? std::vector{unchanged, changed} : std::vector{unchanged});
-    const auto before = effect_of(unchanged);
-    bool has_harm = false;
-    for (std::size_t i = 0; before && i < inquiries_.size(); ++i)
-      has_harm |= share_left(plan, i) <= kReduced && before->findings[i].amount > 0;
-    if (has_harm) reruns_.run({changed});
-    const auto after = effect_of(changed);
-    if (!after && reruns_.runs_left() == 0) return {.objection = "the search ended before it was confirmed"};
-    found.seeds += has_harm ? 1 : 0;
-    if (!before || !after) continue;
-    const Decision there = decision_between(*before, *after);
-    if (there && plan.decision && is_worse_up_to(there, plan.decision->cost))
-      return {.objection = "at another seed, " + cost_text(after->outcome, there->cost)};
-    found.helped += has_harm && is_better(there) ? 1 : 0;
-    if (found.seeds - found.helped == kSeedsNeeded) break;
-  }
-  if (found.seeds > 0 && 2 * found.helped <= found.seeds)
-    found.objection = fmt::format("it helped at {} of {} other seeds", found.helped, found.seeds);
-  return found;
+Plan& Plans::edit(const Plan& plan) {
+  return *std::ranges::find(all_, &plan, [](const Plan& one) { return &one; });
+}
+
+void Plans::probe(const Plan& plan) {
+  ORRERY_CHECK(plan.meetings.empty() && !plan.confirmation, "a plan is probed once");
+  edit(plan).meetings = family_.meet_first(overrides_of(plan.changes), plan.lead);
+  if (plan.meetings.empty()) edit(plan).confirmation = {.objection = "its trial was not completed"};
 }
 
 void Plans::confirm(const Plan& plan) {
   ORRERY_CHECK(!plan.confirmation, "a plan is confirmed once");
-  Confirmation found = at_further_seeds(plan);
-  if (found.objection.empty()) found.objection = harm_without_faults(overrides_of(plan.changes));
-  std::ranges::find(all_, &plan, [](const Plan& one) { return &one; })->confirmation = std::move(found);
+  if (plan.meetings.empty()) probe(plan);
+  if (plan.confirmation) return;
+  const Overrides design = overrides_of(plan.changes);
+  Confirmation found{.objection = harm_without_faults(design)};
+  if (found.objection.empty()) {
+    family_.meet_rest(design, plan.lead, edit(plan).meetings);
+    found = at_further_seeds(plan);
+  }
+  // A relative that was left out for lack of runs might have changed the statement.
+  if (reruns_.runs_left() == 0) found = {.objection = "the search ended before it was confirmed"};
+  edit(plan).confirmation = std::move(found);
 }
 
 }  // namespace orrery::explain

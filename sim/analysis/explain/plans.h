@@ -4,7 +4,7 @@
 #include <deque>
 
 #include "analysis/explain/candidates.h"
-#include "analysis/explain/inquiry.h"
+#include "analysis/explain/family.h"
 
 namespace orrery::explain {
 
@@ -24,8 +24,16 @@ struct Plan {
   Effect effect;
   Decision decision;  // from the unchanged run
   std::string fingerprint;
-  std::optional<Confirmation> confirmation = {};
+  Rerun shown_by = {};  // the run without load, if the plan leaves work unfinished
+  // The finding that it is meant for, and that finding's cost.
+  std::size_t lead = 0;
+  Cost cost = Cost::damaged;
+  std::vector<Meeting> meetings = {};             // with the relatives of the fault, so far
+  std::optional<Confirmation> confirmation = {};  // once it has met them all
 
+  Holding holding() const { return meetings.empty() ? Holding::cures : standing_of(meetings, cost).holding; }
+  // It suits only the user's fault.
+  bool is_fragile() const { return holding() >= Holding::narrows; }
   bool has_capacity() const;
   bool is_refuted() const { return confirmation && !confirmation->objection.empty(); }
 };
@@ -41,6 +49,7 @@ class Plans {
   const std::deque<Plan>& all() const { return all_; }
 
   const Effect& original() const { return original_; }
+  const Trial& untreated() const { return untreated_; }
   double share_left(const Plan& plan, std::size_t finding) const;
   // A milder effect of the cause of another finding.
   bool is_by_product(std::size_t finding) const;
@@ -50,20 +59,27 @@ class Plans {
   std::vector<const Plan*> ranked() const;
   // The best few that differ from each other.
   std::vector<const Plan*> chosen(bool only_confirmed) const;
-  // Repeats the plan at further seeds and without faults.
+  // Lets the plan meet the relative that is the most likely to change its rank.
+  void probe(const Plan& plan);
+  // Lets it meet the whole family, and repeats it without faults.
   void confirm(const Plan& plan);
 
  private:
-  std::optional<Effect> effect_of(const Trial& trial) const;
-  const Plan* best_of(const std::vector<const Plan*>& plans) const;
+  using Grade = std::tuple<bool, Cost, bool, bool, bool>;  // less is better
+
+  Grade grade_of(const Plan& plan) const;
+  Effect effect_in(const RunOutcome& outcome, const RunResult& result) const;
+  Plan& edit(const Plan& plan);
+  const Plan* best_of(std::vector<const Plan*> plans) const;
   bool has_needless_change(const Plan& plan) const;
   std::string harm_without_faults(const Overrides& overrides);
-  Confirmation at_further_seeds(const Plan& plan);
 
   const std::vector<Inquiry>& inquiries_;
   Reruns& reruns_;
   const std::size_t reserve_;
-  const Effect original_;
+  Family family_;
+  Trial untreated_{.is_prolonged = false};
+  Effect original_;
   std::deque<Plan> all_;
 };
 

@@ -16,7 +16,7 @@ constexpr std::size_t kTriesIfCured = 18, kTriesIfReduced = 24, kTriesOtherwise 
 // So many further changes are tried on top of a plan.
 constexpr std::size_t kAdditions = 8;
 // A harm that depends on a race vanishes with almost any change, and each of those would have to be refuted.
-constexpr std::size_t kConfirmationsMax = 12;
+constexpr std::size_t kConfirmationsMax = 8, kProbesMax = 16;
 
 bool undoes(const Overrides& later, const Overrides& earlier) {
   for (const auto& [path, value] : later)
@@ -47,13 +47,14 @@ class RemedySearch {
   }
 
   void run() {
+    note_drain();
     publish();
     for (auto wave = next_singles(); !wave.empty(); wave = next_singles()) try_wave(wave);
     for (std::size_t i = 0; i < leads_.size(); ++i)
       if (!inquiries_[i].is_secondary && least_left(i) > kNearlyGone) try_together(i);
     if (const Plan* harmful = best_with_side_effect()) extend(*harmful);
     // A plan that is refuted gives way to one that has not been extended yet.
-    while (extend_best(false) || extend_best(true) || confirm_next()) continue;
+    while (extend_best(false) || extend_best(true) || confirm_next() || extend_fragile()) continue;
     note_what_is_left();
     report_plans(plans_, inquiries_, reruns_, report_);
   }
@@ -71,6 +72,16 @@ class RemedySearch {
     return finding;
   }
 
+  // The remedies' figures begin with the whole wait, which the user's run does not show.
+  void note_drain() {
+    const Trial& trial = plans_.untreated();
+    if (!trial.result || !trial.is_drained()) return;
+    for (std::size_t i = 0; i < inquiries_.size(); ++i)
+      if (Inquiry& inquiry = inquiries_[i]; plans_.original().findings[i].amount > inquiry.amount)
+        inquiry.lines.push_back(rerun_line(Line::Type::note, "if the clients stop at the end and the run goes on",
+                                           inquiry, trial.last.overrides, reruns_));
+  }
+
   void publish() {
     report_plans(plans_, inquiries_, reruns_, report_);
     if (request_.on_result) request_.on_result(report_);
@@ -78,7 +89,7 @@ class RemedySearch {
 
   // Such a plan can be the best one, but it does not end the search.
   bool is_costly(const Plan& plan) const {
-    return plan.has_capacity() ||
+    return plan.has_capacity() || plan.is_fragile() ||
            trend_of(Cost::failed, plans_.original().outcome, plan.effect.outcome) == Trend::worse;
   }
 
@@ -129,13 +140,22 @@ class RemedySearch {
     if (report_.remedies.empty()) confirm_next();
   }
 
+  // A plan counts as holding until a relative shows otherwise. So a probe can only lower its rank, and the plan that
+  // still leads after its probe is worth the whole family.
   bool confirm_next() {
-    const std::vector<const Plan*> chosen = plans_.chosen(false);
-    const auto next = std::ranges::find_if(chosen, [](const Plan* plan) { return !plan->confirmation; });
-    if (next == chosen.end() || confirmations_++ >= kConfirmationsMax) return false;
-    plans_.confirm(**next);
-    if (!(*next)->is_refuted()) publish();
-    return true;
+    for (;;) {
+      const std::vector<const Plan*> chosen = plans_.chosen(false);
+      const auto next = std::ranges::find_if(chosen, [](const Plan* plan) { return !plan->confirmation; });
+      if (next == chosen.end() || confirmations_ >= kConfirmationsMax) return false;
+      if ((*next)->meetings.empty() && probes_++ < kProbesMax) {
+        plans_.probe(**next);
+        continue;
+      }
+      ++confirmations_;
+      plans_.confirm(**next);
+      if (!(*next)->is_refuted()) publish();
+      return true;
+    }
   }
 
   // Some changes help only together. One run with all harmless ones shows whether there are such changes, and halving
@@ -199,10 +219,29 @@ class RemedySearch {
     return true;
   }
 
-  // The findings of a plan's run that still matter beside the original harm.
+  // A second change can make a plan hold that removes the harm of the user's fault. Retries need load shedding.
+  bool extend_fragile() {
+    const std::vector<const Plan*> ranked = plans_.ranked();
+    const auto fragile = std::ranges::find_if(
+        ranked, [&](const Plan* plan) { return plan->is_fragile() && plans_.share_left(*plan, 0) <= kNearlyGone; });
+    if (fragile == ranked.end() || least_left(0) <= kNearlyGone || std::exchange(has_extended_fragile_, true))
+      return false;
+    extend(**fragile);
+    return true;
+  }
+
+  // The run that shows what a plan leaves. That of a fragile one has the relative in which it fails.
+  const RunResult& weakest_run(const Plan& plan) const {
+    if (!plan.is_fragile()) return *reruns_.result({overrides_of(plan.changes)});
+    const Meeting& witness = plan.meetings[standing_of(plan.meetings, plan.cost).witness];
+    return *reruns_.result({witness.treated, witness.seed - reruns_.seed()});
+  }
+
+  // The findings of that run that still matter beside the original harm.
   std::vector<RunFinding> harms_left_by(const Plan& plan) const {
-    std::vector<RunFinding> left = reruns_.result({overrides_of(plan.changes)})->findings;
+    std::vector<RunFinding> left = weakest_run(plan).findings;
     std::erase_if(left, [&](const RunFinding& one) {
+      if (plan.is_fragile()) return !is_notable(one);
       for (std::size_t i = 0; i < inquiries_.size(); ++i)
         if (one.is_same_harm(inquiries_[i].finding) && plans_.share_left(plan, i) > kNearlyGone)
           return plans_.is_by_product(i) && inquiries_[i].finding.faults == one.faults &&
@@ -216,7 +255,7 @@ class RemedySearch {
 
   // What has helped alone comes first, but only one of each sort. Then the remaining findings take turns.
   std::vector<Candidate> additions_to(const Plan& plan, const Scenario& changed) const {
-    const RunResult& result = *reruns_.result({overrides_of(plan.changes)});
+    const RunResult& result = weakest_run(plan);
     std::multimap<std::size_t, Candidate> turns;
     for (const RunFinding& finding : harms_left_by(plan))
       for (std::size_t turn = 0; Candidate & one : candidates_for(finding, changed, result, figures_))
@@ -249,8 +288,9 @@ class RemedySearch {
       wave.push_back(with(plan.changes, one));
       if (wave.size() < kWave) continue;
       try_wave(wave);
+      // Only a probe can tell whether a fragile plan has gained.
       const bool has_gained = std::ranges::any_of(std::exchange(wave, {}), [&](const Changes& changes) {
-        return std::ranges::count(plans_.ranked(), plans_.find(changes)) > 0;
+        return !plan.is_fragile() && std::ranges::count(plans_.ranked(), plans_.find(changes)) > 0;
       });
       if (has_gained || tried.size() >= kAdditions) break;
     }
@@ -316,7 +356,8 @@ class RemedySearch {
   moves::Figures figures_;
   std::vector<Lead> leads_;  // one for each inquiry
   std::set<const Plan*> extended_;
-  std::size_t confirmations_ = 0;
+  std::size_t confirmations_ = 0, probes_ = 0;
+  bool has_extended_fragile_ = false;
 };
 
 }  // namespace

@@ -29,6 +29,11 @@ bool includes_unanswered(Cost cost, const RunOutcome& before, const RunOutcome& 
   return cost == Cost::failed && before.unanswered + after.unanswered > 0;
 }
 
+std::string cost_change_text(Cost cost, const RunOutcome& before, const RunOutcome& after) {
+  return fmt::format("{} → {} {}{}", cost_figure(before, cost), cost_figure(after, cost), cost_tag(cost),
+                     includes_unanswered(cost, before, after) ? " or unanswered" : "");
+}
+
 std::string longest_wait_text(const Effect& effect) {
   return short_figure(MetricUnit::duration, static_cast<double>(effect.outcome.longest_wait.nanoseconds()));
 }
@@ -38,10 +43,10 @@ void add_figures(Remedy& remedy, const Plan& plan, const Plans& plans, const std
   std::vector<std::string> figures;
   const auto add = [&](double left, std::string text) {
     if (figures.empty()) remedy.left = std::clamp(left, 0.0, 1.0);
-    if (figures.size() < kFiguresTold) figures.push_back(std::move(text));
+    figures.push_back(std::move(text));
   };
   std::set<Cost> told;
-  for (std::size_t i = 0; i < inquiries.size(); ++i) {
+  for (std::size_t i = 0; i < inquiries.size() && figures.size() < kFiguresTold; ++i) {
     const Inquiry& inquiry = inquiries[i];
     const Cost cost = rank_of(inquiry.finding);
     if (plans.share_left(plan, i) > kReduced ||
@@ -53,12 +58,16 @@ void add_figures(Remedy& remedy, const Plan& plan, const Plans& plans, const std
       add(remedy.after.longest_wait.seconds() / remedy.before.longest_wait.seconds(),
           fmt::format("longest wait {} → {}", longest_wait_text(plans.original()), longest_wait_text(plan.effect)));
     else if (after < before && (cost == Cost::damaged || counts_requests(cost)))
-      add(after / before, fmt::format("{} → {} {}{}", cost_figure(remedy.before, cost), cost_figure(remedy.after, cost),
-                                      cost == Cost::damaged ? "data errors" : cost_name(cost),
-                                      includes_unanswered(cost, remedy.before, remedy.after) ? " or unanswered" : ""));
+      add(after / before, cost_change_text(cost, remedy.before, remedy.after));
     else
-      add(plans.share_left(plan, i), change_text(inquiry, plan.effect.findings[i].amount));
+      add(plans.share_left(plan, i),
+          change_text(inquiry, plans.original().findings[i].amount, plan.effect.findings[i].amount));
   }
+  // Every other cost of the user's run follows, unless it has grown and so belongs to the price.
+  for (const Cost cost : remedy.before.costs())
+    if (!told.contains(cost) && cost < Cost::degraded && remedy.after[cost] > 0 &&
+        trend_of(cost, remedy.before, remedy.after) != Trend::worse)
+      figures.push_back(cost_change_text(cost, remedy.before, remedy.after));
   remedy.figures = fmt::to_string(fmt::join(figures, ", "));
 }
 
@@ -86,15 +95,15 @@ double mean_instances(const GroupSpec& group, const RunResult& result) {
 }
 
 // `workers` were added at the start. An autoscaled group is priced by the instances that it ran instead.
-void add_capacity(std::vector<std::string>& texts, const Trial& trial, double workers, const Reruns& reruns) {
-  const RunResult& result = *reruns.result(trial);
+void add_capacity(std::vector<std::string>& texts, const Rerun& rerun, double workers, const Reruns& reruns) {
+  const RunResult& result = *reruns.result(rerun);
   for (const MetricFinding& told : result.told) {
     const GroupSpec* original = told.name == "instances" ? reruns.system().find(told.of) : nullptr;
     if (original == nullptr) continue;
     const double before = mean_instances(*original, *reruns.result()), now = mean_instances(*original, result);
     if (now > before)
       texts.push_back(fmt::format("{} has {} instances on average instead of {}", told.of, now, before));
-    const Scenario changed = reruns.load(trial).value();
+    const Scenario changed = reruns.load(rerun).value();
     const GroupSpec& group = *system_of(changed.groups.front().values).find(told.of);
     workers -= (static_cast<double>(group.count()) - static_cast<double>(original->count())) *
                static_cast<double>(group.values.has("workers") ? group.values.integer("workers") : 1);
@@ -116,17 +125,19 @@ std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, co
     texts.push_back(cost_text(after, cost));
     if (includes_unanswered(cost, before, after)) texts.back() += " or stayed unanswered";
     if (before[cost] > 0) texts.back() += fmt::format(" instead of {}", was);
+    if (cost == Cost::late && after.longest_wait > Duration())
+      texts.back() += ", and took up to " + longest_wait_text(plan.effect);
   }
   add_capacity(texts, {overrides_of(plan.changes)}, after.capacity - before.capacity, reruns);
   for (const RunFinding& found : changed.findings) {
     const Expectation* missed = expectation_of(found, reruns.scenario());
-    const bool is_beyond_outcome =
-        missed != nullptr ? is_goal(*missed) && missed->variant.empty()
-                          : is_notable(found) &&
-                                (found.is_minor ? after[Cost::redelivered] == 0 : found.evidence == "data_set_aside");
+    const bool is_beyond_outcome = missed != nullptr
+                                       ? is_goal(*missed) && missed->variant.empty()
+                                       : is_notable(found) && found.is_minor && after[Cost::redelivered] == 0;
     if (is_beyond_outcome && found.part <= 1 && whole_harm(found, original.findings).amount == 0)
       texts.push_back(harm_text(whole_harm(found, changed.findings)));
   }
+  if (const std::string& set_aside = plan.meetings.front().set_aside; !set_aside.empty()) texts.push_back(set_aside);
   if (after[Cost::late] <= before[Cost::late])
     if (const auto slower = slower_clients(original, changed, reruns); !slower.empty()) texts.push_back(slower.front());
   for (const std::string& caveat : changed.unmodelled)
@@ -136,6 +147,53 @@ std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, co
       std::ranges::none_of(original.expectations, is_open))
     texts.emplace_back("the run's verdict is undecided");
   return texts;
+}
+
+// What only a relative of the fault makes worse. The statement already tells of a remedy that worsens one.
+std::vector<std::string> price_in_relatives(const Plan& plan, const Plans& plans) {
+  const Standing standing = standing_of(plan.meetings, plan.cost);
+  std::set<Cost> told;
+  for (const auto& [cost, trend] : compare(plans.original().outcome, plan.effect.outcome))
+    if (trend == Trend::worse) told.insert(cost);
+  bool is_set_aside = !plan.meetings.front().set_aside.empty();
+  std::vector<std::string> texts;
+  for (const Meeting& one : plan.meetings) {
+    if (!one.set_aside.empty() && !std::exchange(is_set_aside, true)) texts.push_back(one.text + ", " + one.set_aside);
+    const bool is_witness = standing.holding == Holding::worsens && &one == &plan.meetings[standing.witness];
+    if (is_witness || one.kind == Meeting::Kind::aimed) continue;
+    // A cost that replaces a more severe one is the remedy's way of working, and needs no second mention.
+    const bool replaces_harm = is_better(one.decision);
+    for (const auto& [cost, trend] : compare(one.before.outcome, one.after.outcome))
+      if (trend == Trend::worse && (told.insert(cost).second || !replaces_harm)) {
+        texts.push_back(fmt::format("{}, {}", one.text, cost_text(one.after.outcome, cost)));
+        if (one.before.outcome[cost] > 0) texts.back() += " instead of " + cost_figure(one.before.outcome, cost);
+        break;
+      }
+  }
+  return texts;
+}
+
+// An invariant that the design promised, and that no other has replaced.
+std::vector<std::string> guarantees_given_up(const RunResult& original, const RunResult& changed) {
+  const auto promised_only_by = [](const RunResult& one, const RunResult& other) {
+    std::vector<std::string> texts;
+    for (const InvariantFinding& invariant : one.invariants) {
+      const auto same = std::ranges::find(other.invariants, invariant.name, &InvariantFinding::name);
+      if (invariant.unpromised.empty() && invariant.exercised > 0 &&
+          (same == other.invariants.end() || !same->unpromised.empty()))
+        texts.push_back(fmt::format("it gives up the guarantee {}, which is no longer checked", invariant.name));
+    }
+    return texts;
+  };
+  return promised_only_by(changed, original).empty() ? promised_only_by(original, changed) : std::vector<std::string>();
+}
+
+void add_holding(Remedy& remedy, const Plan& plan) {
+  remedy.holding = plan.holding();
+  remedy.holds = holding_text(plan.meetings, plan.cost);
+  for (const Meeting& one : plan.meetings)
+    remedy.relatives.push_back(
+        {one.text, one.seed, one.untreated, one.treated, one.before.outcome, one.after.outcome, one.recovers});
 }
 
 Remedy remedy_of(const Plan& plan, const Plans& plans, const std::vector<Inquiry>& inquiries, const Reruns& reruns) {
@@ -150,7 +208,10 @@ Remedy remedy_of(const Plan& plan, const Plans& plans, const std::vector<Inquiry
   remedy.before = plans.original().outcome;
   remedy.after = plan.effect.outcome;
   add_figures(remedy, plan, plans, inquiries);
+  add_holding(remedy, plan);
   std::vector<std::string> price = measured_price(plan, plans, reruns);
+  std::ranges::move(guarantees_given_up(*reruns.result(), *reruns.result({remedy.overrides})),
+                    std::back_inserter(price));
   for (const Candidate& change : plan.changes) {
     remedy.moves.emplace_back(change.move != nullptr ? change.move->id : "setting");
     if (price.empty() && !change.drawback.empty()) price.emplace_back(change.drawback);
@@ -159,6 +220,7 @@ Remedy remedy_of(const Plan& plan, const Plans& plans, const std::vector<Inquiry
     if (price.size() < kFiguresTold && std::ranges::count(price, change.move->drawback) == 0)
       price.emplace_back(change.move->drawback);
   }
+  std::ranges::move(price_in_relatives(plan, plans), std::back_inserter(price));
   const Scenario changed = reruns.load({remedy.overrides}).value();
   for (std::string& premise : premises_of(reruns.system(), system_of(changed.groups.front().values)))
     price.push_back(std::move(premise));
@@ -173,6 +235,28 @@ std::string rejection_text(const Plan& plan) {
   return fmt::format("{}: {}", detail_of(plan.changes), why);
 }
 
+// The single changes that help in the user's run but are not shown, one of each name. The user may well try what works
+// best in this run, and must learn if it does not hold.
+std::vector<std::string> runners_up(const Plans& plans) {
+  std::set<std::string> names;
+  const std::vector<const Plan*> chosen = plans.chosen(true);
+  for (const Plan* plan : chosen) names.insert(name_of(plan->changes));
+  const auto left_by = [&](const Plan* plan) { return std::max(0.0, plans.share_left(*plan, plan->lead)); };
+  std::vector<const Plan*> others = plans.ranked();
+  std::ranges::stable_sort(others, {}, left_by);
+  std::vector<std::string> texts, helpful;
+  for (const Plan* plan : others) {
+    const std::string name = name_of(plan->changes);
+    if (chosen.empty() || plan->changes.size() > 1 || !names.insert(name).second) continue;
+    if (plan->is_fragile())
+      texts.push_back(fmt::format("{}: {}", name, holding_text(plan->meetings, plan->cost)));
+    else
+      helpful.push_back(fmt::format("{} ({} left)", name, short_figure(MetricUnit::percent, left_by(plan))));
+  }
+  if (!helpful.empty()) texts.push_back(fmt::format("Also helped in this run: {}.", fmt::join(helpful, ", ")));
+  return texts;
+}
+
 }  // namespace
 
 void report_plans(const Plans& plans, const std::vector<Inquiry>& inquiries, const Reruns& reruns, Report& report) {
@@ -182,11 +266,17 @@ void report_plans(const Plans& plans, const std::vector<Inquiry>& inquiries, con
     const Remedy& remedy = report.remedies.emplace_back(remedy_of(*plan, plans, inquiries, reruns));
     for (std::size_t i = 0; i < inquiries.size(); ++i) {
       if (plans.share_left(*plan, i) > kReduced) continue;
-      Line line = rerun_line(Line::Type::helps, detail_of(plan->changes), inquiries[i], remedy.overrides, reruns);
+      // Only the run without load shows the gain in a wait that outlasts the user's run.
+      Inquiry inquiry = inquiries[i];
+      const bool is_later = plan->effect.findings[i].amount > amount_in(inquiry, reruns.result({remedy.overrides}));
+      if (is_later) inquiry.amount = plans.original().findings[i].amount;
+      Line line = rerun_line(Line::Type::helps, detail_of(plan->changes), inquiry,
+                             is_later ? plan->shown_by.overrides : remedy.overrides, reruns);
       line.adds = measured_price(*plan, plans, reruns);
       report.findings[i].lines.push_back(std::move(line));
     }
   }
+  report.runners_up = runners_up(plans);
   report.rejected.clear();
   for (const Plan& plan : plans.all())
     if (plan.is_refuted() || (plan.changes.size() == 1 && !plans.helps(plan)))

@@ -2,6 +2,8 @@
 #include <nlohmann/json.hpp>
 
 #include "analysis/explain/explain.h"
+#include "analysis/explain/limits.h"
+#include "analysis/trials/options.h"
 #include "text/json.h"
 
 namespace orrery::explain {
@@ -14,6 +16,43 @@ Json overrides_json(const Overrides& overrides) {
   Json all = Json::array();
   for (const auto& [path, value] : overrides) all.push_back({{"path", path}, {"value", value}});
   return all;
+}
+
+Json relatives_json(const Remedy& remedy) {
+  Json all = Json::array();
+  for (const TestedRelative& one : remedy.relatives)
+    all.push_back({{"text", one.text},
+                   {"seed", one.seed},
+                   {"option_before", trials::option_of(one.untreated)},
+                   {"option_after", trials::option_of(one.treated)},
+                   {"before", to_json(one.before)},
+                   {"after", to_json(one.after)},
+                   {"recovers", one.recovers}});
+  return all;
+}
+
+Json cell_json(const LimitMap::Cell& cell) {
+  constexpr std::array kStates{"no_harm", "recovers", "never_recovers", "not_run"};
+  return {{"state", kStates.at(static_cast<std::size_t>(cell.state))},
+          {"costs", cost_labels(cell)},
+          {"outcome", cell.state == LimitMap::Cell::State::not_run ? Json() : to_json(cell.outcome)},
+          {"overrides", overrides_json(cell.overrides)},
+          {"option", trials::option_of(cell.overrides)}};
+}
+
+Json limits_json(const Limits& limits) {
+  Json json{{"headline", limits.headline}, {"fault", limits.fault}};
+  for (const auto& [factor, label] : limits.loads) json["loads"].push_back({{"factor", factor}, {"label", label}});
+  for (const auto& [factor, label] : limits.lengths) json["lengths"].push_back({{"factor", factor}, {"label", label}});
+  for (const LimitMap& map : limits.maps) {
+    Json rows = Json::array();
+    for (const std::vector<LimitMap::Cell>& row : map.cells) {
+      rows.push_back(Json::array());
+      for (const LimitMap::Cell& cell : row) rows.back().push_back(cell_json(cell));
+    }
+    json["maps"].push_back({{"title", map.title}, {"cells", rows}});
+  }
+  return json;
 }
 
 Json remedy_json(const Remedy& remedy) {
@@ -29,7 +68,11 @@ Json remedy_json(const Remedy& remedy) {
           {"overrides", overrides_json(remedy.overrides)},
           {"option", remedy.option},
           {"before", to_json(remedy.before)},
-          {"after", to_json(remedy.after)}};
+          {"after", to_json(remedy.after)},
+          {"holding", kHoldingNames[static_cast<std::size_t>(remedy.holding)]},
+          {"holds", remedy.holds},
+          {"fragile", remedy.holding >= Holding::narrows},
+          {"relatives", relatives_json(remedy)}};
 }
 
 }  // namespace
@@ -69,7 +112,9 @@ std::string report_json(const Report& report) {
                     {"findings", findings},
                     {"remedies", remedies},
                     {"rejected", report.rejected},
-                    {"assumed", assumptions_json(report.assumed)}},
+                    {"assumed", assumptions_json(report.assumed)},
+                    {"runners_up", report.runners_up},
+                    {"limits", report.limits ? limits_json(*report.limits) : Json()}},
                    2);
 }
 

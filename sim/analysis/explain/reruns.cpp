@@ -10,14 +10,14 @@
 #include "kit/captions.h"
 #include "patterns/presets.h"
 #include "patterns/registry.h"
+#include "run/child_process.h"
 #include "run/run.h"
-#include "text/shell_word.h"
 
 namespace orrery::explain {
 
 namespace {
 
-std::string key_of(const Trial& trial) { return fmt::format("{} {}", trial.seed_offset, option_of(trial.overrides)); }
+std::string key_of(const Rerun& rerun) { return fmt::format("{} {}", rerun.seed_offset, option_of(rerun.overrides)); }
 
 Finding check_in(const RunFinding& missed, const RunResult& result) {
   Finding worst;
@@ -58,19 +58,6 @@ std::string outcome_text(const Inquiry& inquiry, const RunResult& result) {
 
 }  // namespace
 
-std::string option_of(const Overrides& overrides) {
-  std::string text;
-  for (const auto& [path, value] : overrides)
-    text += fmt::format("{}--set {}", text.empty() ? "" : " ", shell_word(fmt::format("{}={}", path, value)));
-  return text;
-}
-
-Overrides followed_by(Overrides first, const Overrides& second) {
-  for (const auto& one : second)
-    if (std::ranges::count(first, one) == 0) first.push_back(one);
-  return first;
-}
-
 bool is_within(std::string_view path, std::string_view section) {
   return path.starts_with(section) && path.substr(section.size()).starts_with('.');
 }
@@ -84,9 +71,9 @@ Expectation probe_of(std::string_view metric, std::string_view statistic, const 
   return probe;
 }
 
-RunBody Reruns::body_of(const Trial& trial) const {
-  return [this, &trial] {
-    const Scenario changed = load(trial).value();
+RunBody Reruns::body_of(const Rerun& rerun) const {
+  return [this, &rerun] {
+    const Scenario changed = load(rerun).value();
     Outline outline;
     outline.sentence.figures = gauges_;
     // Findings cover the warm-up too.
@@ -99,10 +86,10 @@ RunBody Reruns::body_of(const Trial& trial) const {
     for (const GroupSpec& group : system_of(changed.groups.front().values).groups())
       if (group.values.has("deployment.autoscale"))
         outline.sentence.figures.push_back(probe_of("instances", "", group));
-    if (request_.seeks_remedies && trial.seed_offset == 0 && trial.overrides == without_faults(scenario_))
+    if (request_.seeks_remedies && rerun.seed_offset == 0 && rerun.overrides == without_faults(scenario_))
       std::ranges::copy(moves::figure_probes(changed), std::back_inserter(outline.sentence.figures));
     RunRequest request;
-    request.seed = report_.seed + trial.seed_offset;
+    request.seed = report_.seed + rerun.seed_offset;
     request.outline = &outline;
     if (changed.run_for <= kWriteHistoryMax) request.detail = RunDetail::findings;
     auto result = run_scenario(changed, request);
@@ -111,9 +98,9 @@ RunBody Reruns::body_of(const Trial& trial) const {
   };
 }
 
-tl::expected<Scenario, Diagnostics> Reruns::load(const Trial& trial) const {
+tl::expected<Scenario, Diagnostics> Reruns::load(const Rerun& rerun) const {
   LoadOptions options{scenario_.variant, scenario_.overrides};
-  options.overrides.insert(options.overrides.end(), trial.overrides.begin(), trial.overrides.end());
+  options.overrides.insert(options.overrides.end(), rerun.overrides.begin(), rerun.overrides.end());
   auto changed = parsed_.load(options);
   if (!changed) return changed;
   // A remedy must be possible in the real product.
@@ -124,45 +111,56 @@ tl::expected<Scenario, Diagnostics> Reruns::load(const Trial& trial) const {
   return changed;
 }
 
-const Reruns::Loaded& Reruns::loaded(const Trial& trial) const {
-  const auto [known, is_new] = loaded_.try_emplace(trial.overrides);
+const Reruns::Loaded& Reruns::loaded(const Rerun& rerun) const {
+  const auto [known, is_new] = loaded_.try_emplace(rerun.overrides);
   if (!is_new) return known->second;
-  if (const auto changed = load(trial))
+  if (const auto changed = load(rerun))
     known->second.capacity = run_outcome(*changed, {}).capacity;
   else
     known->second.objection = std::ranges::min(changed.error(), {}, &Diagnostic::severity).text;
   return known->second;
 }
 
-RunOutcome Reruns::outcome(const Trial& trial) const {
-  ORRERY_CHECK(result(trial) != nullptr, "a trial that has run");
-  RunOutcome found = run_outcome(scenario_, *result(trial));
-  found.capacity = loaded(trial).capacity;
+RunOutcome Reruns::outcome(const Rerun& rerun) const {
+  ORRERY_CHECK(result(rerun) != nullptr, "a rerun that has run");
+  return outcome(rerun, *result(rerun));
+}
+
+RunOutcome Reruns::outcome(const Rerun& rerun, const RunResult& result) const {
+  RunOutcome found = run_outcome(scenario_, result);
+  found.capacity = loaded(rerun).capacity;
   return found;
 }
 
-void Reruns::run(const std::vector<Trial>& trials, std::size_t reserve) {
-  std::vector<const Trial*> fresh;
-  for (const Trial& trial : trials) {
-    if (results_.contains(key_of(trial)) || !objection(trial).empty()) continue;
+trials::Moments Reruns::moments(const Overrides& overrides, Duration from) {
+  if (runs_left() == 0 || from >= scenario_.run_for || !objection({overrides}).empty()) return {};
+  ++report_.runs;
+  const auto survey = [&] { return trials::find_moments(load({overrides}).value(), seed(), from); };
+  return launch_as<trials::Moments>(survey).value_or(trials::Moments());
+}
+
+void Reruns::run(const std::vector<Rerun>& batch, std::size_t reserve) {
+  std::vector<const Rerun*> fresh;
+  for (const Rerun& rerun : batch) {
+    if (results_.contains(key_of(rerun)) || !objection(rerun).empty()) continue;
     if (fresh.size() + reserve >= runs_left()) {
       report_.is_cut_short = true;
       break;
     }
-    results_.emplace(key_of(trial), std::nullopt);
-    fresh.push_back(&trial);
+    results_.emplace(key_of(rerun), std::nullopt);
+    fresh.push_back(&rerun);
   }
   if (fresh.empty()) return;
   const std::size_t planned = report_.runs + fresh.size();
   const auto keep = [&](std::size_t number, tl::expected<RunResult, RunError> outcome) {
-    const Trial& trial = *fresh[number];
+    const Rerun& rerun = *fresh[number];
     if (outcome) {
-      results_[key_of(trial)] = *std::move(outcome);
+      results_[key_of(rerun)] = *std::move(outcome);
     } else if (result() == nullptr) {
       error_ = outcome.error();
     } else if (outcome.error().kind != RunError::Kind::input) {
       error_ = outcome.error();
-      error_->text += fmt::format(" (--seed {} {})", report_.seed + trial.seed_offset, option_of(trial.overrides));
+      error_->text += fmt::format(" (--seed {} {})", report_.seed + rerun.seed_offset, option_of(rerun.overrides));
     }
     ++report_.runs;
     is_cancelled_ = error_ || (request_.on_progress && !request_.on_progress(report_.runs, planned));
@@ -174,8 +172,8 @@ void Reruns::run(const std::vector<Trial>& trials, std::size_t reserve) {
   if (report_.runs < planned) is_cancelled_ = report_.is_cut_short = true;
 }
 
-const RunResult* Reruns::result(const Trial& trial) const {
-  const auto known = results_.find(key_of(trial));
+const RunResult* Reruns::result(const Rerun& rerun) const {
+  const auto known = results_.find(key_of(rerun));
   if (known == results_.end()) return nullptr;
   const std::optional<RunResult>& found = known->second;
   return found ? &*found : nullptr;
@@ -185,7 +183,7 @@ void Reruns::measure(std::vector<Expectation> gauges) {
   if (gauges.empty()) return;
   gauges_ = std::move(gauges);
   report_.runs -= std::exchange(results_, {}).size();
-  run({Trial()});
+  run({Rerun()});
 }
 
 double amount_in(const Inquiry& inquiry, const RunResult* result) {
@@ -211,11 +209,10 @@ bool is_measured(const Inquiry& inquiry, const RunResult& result) {
   return amount_in(inquiry, &result) == 0 || whole_harm(inquiry.finding, result.findings).amount > 0;
 }
 
-std::string change_text(const Inquiry& inquiry, double amount) {
+std::string change_text(const Inquiry& inquiry, double before, double amount) {
   const RunFinding& finding = inquiry.finding;
   if (finding.kind == Harm::missed_expectation) return "the missed expectation now holds";
-  return fmt::format("{} → {} {}", short_figure(unit_of(finding), inquiry.amount),
-                     short_figure(unit_of(finding), amount),
+  return fmt::format("{} → {} {}", short_figure(unit_of(finding), before), short_figure(unit_of(finding), amount),
                      finding.kind == Harm::high_latency ? "p90 latency of " + finding.subject : label_text(finding));
 }
 

@@ -1,22 +1,25 @@
 // The runs of one explanation. Each is made once, and the limit cuts at the same run for any number of jobs.
 #pragma once
 
+#include <limits>
 #include <map>
 
 #include "analysis/explain/effect.h"
 #include "analysis/explain/explain.h"
+#include "analysis/trials/moments.h"
+#include "analysis/trials/options.h"
 
 namespace orrery::explain {
 
-struct Trial {
+struct Rerun {
   Overrides overrides = {};
   std::uint64_t seed_offset = 0;
 };
 
-// "--set system.api.workers=96"
-std::string option_of(const Overrides& overrides);
-// Both lists, without repeating an override.
-Overrides followed_by(Overrides first, const Overrides& second);
+using trials::followed_by;
+using trials::option_of;
+using trials::without_faults;
+
 // Whether the path names a part of the section.
 bool is_within(std::string_view path, std::string_view section);
 
@@ -28,33 +31,40 @@ class Reruns {
   Reruns(const ParsedScenario& parsed, const Scenario& scenario, const Request& request, Report& report)
       : parsed_(parsed), scenario_(scenario), request_(request), report_(report) {}
 
-  // Runs the trials that are new and valid, in order, until only `reserve` runs are left.
-  void run(const std::vector<Trial>& trials, std::size_t reserve = 0);
+  // Makes the reruns that are new and valid, in order, until only `reserve` runs are left.
+  void run(const std::vector<Rerun>& batch, std::size_t reserve = 0);
   // Makes these the first figures of RunResult::told, and repeats the unchanged run for them.
   void measure(std::vector<Expectation> gauges);
   std::size_t gauge_count() const { return gauges_.size(); }
-  // nullptr if the trial has not run, or ended with an error.
-  const RunResult* result(const Trial& trial = {}) const;
-  // The trial must have a result.
-  RunOutcome outcome(const Trial& trial) const;
-  tl::expected<Scenario, Diagnostics> load(const Trial& trial) const;
-  // Why the scenario does not load with the trial's changes; empty if it does.
-  std::string objection(const Trial& trial) const { return loaded(trial).objection; }
+  // nullptr if the rerun has not run, or ended with an error.
+  const RunResult* result(const Rerun& rerun = {}) const;
+  // The rerun must have a result.
+  RunOutcome outcome(const Rerun& rerun) const;
+  // Of another result of the same scenario.
+  RunOutcome outcome(const Rerun& rerun, const RunResult& result) const;
+  // Those of a run with these changes, from `from` on. It takes a run each time; empty if none is left.
+  trials::Moments moments(const Overrides& overrides, Duration from);
+  // Later runs do not count towards Request::runs_max.
+  void lift_limit() { runs_max_ = std::numeric_limits<std::size_t>::max(); }
+  tl::expected<Scenario, Diagnostics> load(const Rerun& rerun) const;
+  // Why the scenario does not load with the rerun's changes; empty if it does.
+  std::string objection(const Rerun& rerun) const { return loaded(rerun).objection; }
 
   const Scenario& scenario() const { return scenario_; }
   const SystemGraph& system() const { return system_of(scenario_.groups.front().values); }
-  std::size_t runs_left() const { return is_cancelled_ ? 0 : request_.runs_max - report_.runs; }
+  std::size_t runs_left() const { return is_cancelled_ ? 0 : runs_max_ - report_.runs; }
+  std::uint64_t seed() const { return report_.seed; }
   // Of the unchanged run, or of a rerun that crashed or was killed.
   const std::optional<RunError>& error() const { return error_; }
 
  private:
-  // A scenario is large, so only the process that runs a trial keeps it.
+  // A scenario is large, so only the process that runs a rerun keeps it.
   struct Loaded {
     std::string objection = {};
     double capacity = 0;
   };
-  const Loaded& loaded(const Trial& trial) const;
-  RunBody body_of(const Trial& trial) const;
+  const Loaded& loaded(const Rerun& rerun) const;
+  RunBody body_of(const Rerun& rerun) const;
 
   const ParsedScenario& parsed_;
   const Scenario& scenario_;
@@ -64,6 +74,7 @@ class Reruns {
   mutable std::map<Overrides, Loaded> loaded_;
   std::vector<Expectation> gauges_;
   std::optional<RunError> error_;
+  std::size_t runs_max_ = request_.runs_max;
   bool is_cancelled_ = false;
 };
 

@@ -1,1 +1,1 @@
-orrery_library(weak_points cold LINKS orrery_explain orrery_moves orrery_run PRIVATE_LINKS orrery_editing orrery_fuzz)
+orrery_library(weak_points cold LINKS orrery_explain PRIVATE_LINKS orrery_editing orrery_fuzz)

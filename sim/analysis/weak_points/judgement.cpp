@@ -84,12 +84,10 @@ bool has_added(Cost cost, const Effect& effect) {
 
 // A harm that can end, and that the run without the fault does not have to a similar degree.
 bool bears_on_recovery(const RunFinding& finding, const Observation& baseline) {
-  const std::optional<Cost> cost = cost_of(finding);
-  if (!is_in_outcome(finding) || cost == Cost::damaged || cost >= Cost::degraded || finding.faults.empty())
-    return false;
+  if (!trials::can_end(finding) || finding.faults.empty()) return false;
   return std::ranges::none_of(baseline.findings, [&](const RunFinding& usual) {
-    return usual.subject == finding.subject && usual.is_ongoing && is_in_outcome(usual) && cost_of(usual) == cost &&
-           usual.basis != RunFinding::Basis::background;
+    return usual.subject == finding.subject && usual.is_ongoing && trials::can_end(usual) &&
+           cost_of(usual) == cost_of(finding);
   });
 }
 

@@ -16,8 +16,8 @@ namespace orrery::weak_points {
 
 namespace {
 
-// A run has five steps: one before the fault, two with it and two after it. A mild overload fills a queue slowly, so a
-// surge lasts longer.
+// A trial begins with five steps: one before the fault, two with it and two after it. A mild overload fills a queue
+// slowly, so a surge lasts longer.
 constexpr std::int64_t kRunSteps = 5, kFaultSteps = 2, kSurgeSteps = 10;
 // A step is a fifth of the scenario's run, unless a shorter one has all of these.
 constexpr double kStepRequests = 100, kStepRecords = 20'000, kStepSeconds = 1;
@@ -64,7 +64,7 @@ std::string aimed_fault(const GroupSpec& group, Stress stress, std::string_view 
   if (stress != Stress::leader_cut_off) return fmt::format("{}: {}", stress == Stress::killed ? "kill" : "pause", node);
   std::string fault = fmt::format("partition: {} <-> others of {}", node, group.name);
   for (const Link& link : group.links)
-    if (is_for_coordination(link)) fault += " and " + link.to->name;
+    if (trials::is_for_coordination(link)) fault += " and " + link.to->name;
   return fault;
 }
 
@@ -175,12 +175,13 @@ std::vector<Probe> probes_of(const Scenario& scenario) {
       probes.push_back(
           {{group.name, stress, count}, faults_of(group, stress), {{&group, stress == Stress::crashed ? 1 : count}}});
   }
-  add_aimed(scenario, probes);
   add_rollouts(scenario, probes);
   add_zones(scenario, system, probes);
   if (!clients.empty())
     probes.push_back(
         {{"", Stress::surge}, {fmt::format("overload: {}, factor: {}", fmt::join(clients, " and "), kSurge)}});
+  // Scripts rely on the positions of the released cells, so newer ones come last.
+  add_aimed(scenario, probes);
   return probes;
 }
 
@@ -237,23 +238,14 @@ Timing aimed_at(const Moment& moment, Timing timing) {
   return {moment.at, timing.fault, std::max(timing.aftermath - (moment.at - timing.calm), timing.aftermath / 2)};
 }
 
-moves::Overrides calm_overrides(const Scenario& scenario, Duration length) {
-  moves::Overrides overrides;
-  for (const Fault& fault : scenario.faults)
-    if (fault.is_enabled) overrides.emplace_back(fmt::format("faults.{}.enabled", fault.id), "false");
-  if (scenario.nemesis && scenario.nemesis->values.boolean("enabled"))
-    overrides.emplace_back("nemesis.enabled", "false");
-  if (length != scenario.run_for) overrides.emplace_back("run_for", duration_text(length));
-  return overrides;
+moves::Overrides calm_overrides(const Scenario& scenario, const Timing& timing) {
+  return trials::followed_by(trials::without_faults(scenario), trials::length_overrides(scenario, timing));
 }
 
 moves::Overrides fault_overrides(const Scenario& scenario, const Probe& probe, const Timing& timing) {
-  std::string id = "probe";
-  for (int number = 2; std::ranges::count(scenario.faults, id, &Fault::id) > 0; ++number)
-    id = fmt::format("probe-{}", number);
-  moves::Overrides overrides = calm_overrides(scenario, timing.length());
+  moves::Overrides overrides = calm_overrides(scenario, timing);
   const std::string lasts = probe.cell.stress == Stress::rollout ? "" : ", for: " + duration_text(timing.fault);
-  overrides.emplace_back("faults." + id,
+  overrides.emplace_back(trials::new_fault_path(scenario, "probe"),
                          fmt::format("{{ at: {}, {}{} }}", duration_text(timing.calm), probe.faults.front(), lasts));
   return overrides;
 }

@@ -1,10 +1,13 @@
 // Which faults are tried, when, and for how long.
 #pragma once
 
-#include "analysis/weak_points/moments.h"
+#include "analysis/trials/moments.h"
 #include "analysis/weak_points/observation.h"
 
 namespace orrery::weak_points {
+
+using trials::Moment;
+using trials::Moments;
 
 struct Probe {
   Cell cell;
@@ -22,6 +25,7 @@ struct Scale {
 };
 // `pilot` is a run without faults.
 Scale scale_of(const Scenario& scenario, const Observation& pilot);
+// The first step of the probe's trial.
 Timing timing_of(const Scenario& scenario, const Probe& probe, const Scale& scale);
 
 // The moments at which the probe is to be tried.
@@ -31,7 +35,7 @@ Probe aimed_at(const Moment& moment, Probe probe);
 Timing aimed_at(const Moment& moment, Timing timing);
 
 // These switch the scenario's own faults off, and set the length of the run.
-moves::Overrides calm_overrides(const Scenario& scenario, Duration length);
+moves::Overrides calm_overrides(const Scenario& scenario, const Timing& timing);
 // The same with the probe's first fault.
 moves::Overrides fault_overrides(const Scenario& scenario, const Probe& probe, const Timing& timing);
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "analysis/explain/assumptions.h"
-#include "analysis/moves/overrides.h"
+#include "analysis/trials/trial.h"
 #include "run/outcome_change.h"
 
 namespace orrery::weak_points {
@@ -29,7 +29,7 @@ enum class Stress : std::uint8_t {
   killed,
   power_lost,
 };
-// It strikes at one of the moments of moments.h.
+// It strikes at one of the moments of trials/moments.h.
 constexpr bool is_aimed(Stress stress) { return stress >= Stress::leader_cut_off; }
 constexpr bool is_rollout(Stress stress) { return stress == Stress::rollout || stress == Stress::bad_version; }
 inline constexpr std::array kGroupStresses{Stress::crashed, Stress::down, Stress::slow, Stress::hung};
@@ -55,15 +55,7 @@ enum class Surprise : std::uint8_t {
   none,
 };
 
-// The fault begins at `calm` and ends after `fault`. The run goes on for `aftermath`.
-struct Timing {
-  Duration calm, fault, aftermath;
-
-  Instant begin() const { return Instant::at(calm); }
-  Instant end() const { return Instant::at(calm + fault); }
-  Duration length() const { return calm + fault + aftermath; }
-  auto operator<=>(const Timing&) const = default;
-};
+using trials::Timing;
 
 struct HarmedOperation {
   std::string client, name;

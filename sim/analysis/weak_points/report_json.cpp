@@ -1,10 +1,8 @@
 #include "analysis/weak_points/report_json.h"
 
-#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "analysis/weak_points/wording.h"
-#include "text/shell_word.h"
 
 namespace orrery::weak_points {
 
@@ -54,7 +52,7 @@ void add_result(Json& json, const Cell& cell) {
   json["outcome"] = to_json(effect.outcome);
   json["baseline"] = to_json(effect.baseline);
   for (const auto& [path, value] : cell.overrides) json["overrides"].push_back({{"path", path}, {"value", value}});
-  json["option"] = option_of(cell);
+  json["option"] = trials::option_of(cell.overrides);
   json["fingerprint"] = cell.fingerprint;
 }
 
@@ -79,13 +77,6 @@ std::vector<std::vector<std::size_t>> rows_of(const Report& report) {
     rows.back().push_back(i);
   }
   return rows;
-}
-
-std::string option_of(const Cell& cell) {
-  std::string text;
-  for (const auto& [path, value] : cell.overrides)
-    text += fmt::format("{}--set {}", text.empty() ? "" : " ", shell_word(fmt::format("{}={}", path, value)));
-  return text;
 }
 
 Json report_json(const Report& report) {

@@ -11,7 +11,5 @@ nlohmann::ordered_json report_json(const Report& report);
 
 // The positions of the cells in each row of the matrix. A zone or a surge has one cell, which spans the columns.
 std::vector<std::vector<std::size_t>> rows_of(const Report& report);
-// The cell's overrides for a shell: "--set run_for=5s --set ...".
-std::string option_of(const Cell& cell);
 
 }  // namespace orrery::weak_points

@@ -20,8 +20,6 @@ namespace {
 constexpr std::int64_t kProlongation = 4;
 // A fault that meets too few requests is prolonged at most so many times.
 constexpr int kLargerSamplesMax = 3;
-// A run with fewer Records than this is cheap, and may get a longer aftermath twice.
-constexpr std::uint64_t kCheapRecords = 150'000;
 constexpr std::string_view kLimitNote =
     "To save time, some faults were not tried for longer, or followed to their recovery.";
 
@@ -36,7 +34,8 @@ struct Inquiry {
   Probe probe;
   Setup next = {};
   bool has_longer_fault = false;
-  int longer_aftermaths = 0, larger_samples = 0;
+  bool has_longer_aftermath = false;
+  int larger_samples = 0;
   std::optional<Observation> unconfirmed = {};  // while the cell runs at another seed
   std::vector<Moment> moments = {};             // until one of them is chosen
   std::vector<double> damage = {};              // at each moment that has been tried
@@ -105,7 +104,7 @@ class Search {
       report_.cells.push_back(probe.cell);
       inquiries_.push_back({std::move(probe)});
     }
-    if (!calm_overrides(scenario, scenario.run_for).empty())
+    if (!trials::without_faults(scenario).empty())
       report_.notes.emplace_back("The scenario's own faults and commands are switched off.");
   }
 
@@ -115,6 +114,7 @@ class Search {
     run_pilot();
     if (!error_ && !is_cancelled()) run_survey();
     while (!error_ && !is_cancelled() && std::ranges::any_of(report_.cells, is_open)) run_round();
+    if (!error_ && !is_cancelled() && report_.is_healthy) run_whole_length();
     if (error_ && !is_cancelled()) return tl::unexpected(*error_);
     report_.is_cut_short = std::ranges::any_of(report_.cells, is_open);
     add_assumptions(report_, scenario_);
@@ -145,7 +145,7 @@ class Search {
     return [this, trial, is_pilot]() -> tl::expected<ObservedRun, std::string> {
       const Timing& timing = trial.setup.timing;
       const auto changed = load(trial.cell ? fault_overrides(scenario_, probe_of(*trial.cell, trial.moment), timing)
-                                           : calm_overrides(scenario_, timing.length()));
+                                           : calm_overrides(scenario_, timing));
       if (!changed) return tl::unexpected(changed.error().str());
       if (std::string why = trial.cell ? why_pointless(*changed) : ""; !why.empty())
         return tl::unexpected(std::move(why));
@@ -170,7 +170,7 @@ class Search {
   void plan(const Scale& scale) {
     spare_records_ = sample_records_ = scale.spare_records;
     // The times in a scenario can rule out a shorter run. A small saving is not worth undecided expectations.
-    const bool can_shorten = load(calm_overrides(scenario_, scale.calm + scale.step)).has_value();
+    const bool can_shorten = load(calm_overrides(scenario_, {scale.calm, {}, scale.step})).has_value();
     for (Inquiry& inquiry : inquiries_) {
       Timing timing = timing_of(scenario_, inquiry.probe, scale);
       const Duration rest = scenario_.run_for - timing.length();
@@ -186,9 +186,9 @@ class Search {
       if (is_aimed(inquiry.probe.cell.stress)) longest = std::max(longest, inquiry.next.timing);
     if (longest == Timing()) return;
     const auto survey = [&]() -> tl::expected<Moments, std::string> {
-      const auto calm = load(calm_overrides(scenario_, longest.length()));
+      const auto calm = load(calm_overrides(scenario_, longest));
       if (!calm) return tl::unexpected(calm.error().str());
-      return find_moments(*calm, report_.seed, longest.calm);
+      return trials::find_moments(*calm, report_.seed, longest.calm);
     };
     const auto take_moments = [&](std::size_t, const tl::expected<Moments, RunError>& moments) {
       ++report_.runs;
@@ -220,6 +220,24 @@ class Search {
     all.push_back(damage);
     if (all.size() == inquiries_[position].moments.size())
       choose_moment(position, static_cast<std::size_t>(std::ranges::max_element(all) - all.begin()));
+  }
+
+  // The cells' runs can be far shorter than the user's own, in which a harm may come late, as that of a leak does.
+  void run_whole_length() {
+    const Trial whole{{{{}, scenario_.run_for, {}}, report_.seed}, {}};
+    const auto take_whole = [&](std::size_t, Result result) {
+      ++report_.runs;
+      if (result) note_trouble(observation_of(scenario_, *std::move(result)));
+      return true;
+    };
+    launch_all_as<ObservedRun>(1, [&](std::size_t) { return body_of(whole); }, take_whole,
+                               {.is_cancelled = request_.is_cancelled});
+  }
+
+  void note_trouble(const Observation& calm) {
+    const std::string trouble = trouble_note(calm);
+    report_.is_healthy = trouble.empty();
+    if (!trouble.empty()) report_.notes.push_back(trouble);
   }
 
   void run_round() {
@@ -255,6 +273,8 @@ class Search {
       take_damage(*trial.cell, result ? run_outcome(scenario_, result->run)[Cost::damaged] : 0);
     } else if (!result || !baselines_.contains(trial.setup)) {
       take_refusal(*trial.cell, result ? "the run without the fault gave no result" : result.error().text);
+    } else if (trial.setup.timing.drain > Duration()) {
+      take_drain(*trial.cell, observation_of(scenario_, *std::move(result)));
     } else if (trial.setup.seed == report_.seed) {
       take_run(*trial.cell, observation_of(scenario_, *std::move(result)));
     } else {
@@ -264,10 +284,8 @@ class Search {
 
   void take_baseline(const Setup& setup, Observation baseline) {
     if (baselines_.empty()) {
-      const std::string trouble = trouble_note(baseline);
-      report_.is_healthy = trouble.empty();
-      for (const std::string& note : {trouble, coverage_note(baseline)})
-        if (!note.empty()) report_.notes.push_back(note);
+      note_trouble(baseline);
+      if (const std::string note = coverage_note(baseline); !note.empty()) report_.notes.push_back(note);
     }
     baselines_.emplace(setup, std::move(baseline));
   }
@@ -289,26 +307,33 @@ class Search {
     Cell& cell = report_.cells[position];
     cell.effect = effect_between(baselines_.at({cell.timing, report_.seed}), run, cell.timing, dismissed);
     add_needs(cell.effect, inquiries_[position].probe, system_of(scenario_.groups.front().values));
-    cell.surprise = surprise_of(cell, inquiries_[position].longer_aftermaths > 0);
+    cell.surprise = surprise_of(cell, inquiries_[position].has_longer_aftermath);
+  }
+
+  void show(std::size_t position, const Observation& run) {
+    Cell& cell = report_.cells[position];
+    cell.timing = inquiries_[position].next.timing;
+    cell.overrides = fault_overrides(scenario_, inquiries_[position].probe, cell.timing);
+    cell.fingerprint = run.fingerprint;
+    judge(position, run);
   }
 
   void take_run(std::size_t position, Observation run) {
     Cell& cell = report_.cells[position];
     Inquiry& inquiry = inquiries_[position];
-    cell.timing = inquiry.next.timing;
-    cell.overrides = fault_overrides(scenario_, inquiry.probe, cell.timing);
-    cell.fingerprint = run.fingerprint;
     cell.state = Cell::State::provisional;
-    judge(position, run);
+    show(position, run);
     cell.has_few_requests =
         meets_few_requests(inquiry.probe, baselines_.at(inquiry.next), system_of(scenario_.groups.front().values));
-    const auto [calm, fault, aftermath] = cell.timing;
+    const auto [calm, fault, aftermath, drain] = cell.timing;
+    // Only what the run without the fault lacks is the fault's harm.
+    const trials::Outlook outlook = cell.effect.recovery ? trials::Outlook() : trials::outlook_of(run.findings);
     if (!inquiry.has_longer_fault && is_building_up(cell, run) &&
         prolong(inquiry, run, {calm, fault * kProlongation, aftermath * 2}, spare_records_)) {
       inquiry.has_longer_fault = true;
-    } else if (!cell.effect.recovery && inquiry.longer_aftermaths < (run.records < kCheapRecords ? 2 : 1) &&
-               prolong(inquiry, run, {calm, fault, std::max(aftermath * kProlongation, fault)}, spare_records_)) {
-      ++inquiry.longer_aftermaths;
+    } else if (const auto longer = trials::prolonged(scenario_, cell.timing, outlook, run.records);
+               longer && prolong(inquiry, run, *longer, spare_records_)) {
+      inquiry.has_longer_aftermath = true;
     } else if (cell.has_few_requests && std::ranges::all_of(cell.effect.costs, &Effect::Added::may_be_chance) &&
                inquiry.larger_samples < kLargerSamplesMax &&
                prolong(inquiry, run, {calm, fault * kProlongation, aftermath}, sample_records_)) {
@@ -316,9 +341,24 @@ class Search {
     } else if (cell.effect.may_be_chance()) {
       inquiry.unconfirmed = std::move(run);
       ++inquiry.next.seed;
+    } else if (const auto idle = trials::drained(scenario_, cell.timing, outlook)) {
+      inquiry.next.timing = *idle;
     } else {
       cell.state = Cell::State::done;
     }
+  }
+
+  // Unfinished work can still be lost or repeated. The cell then shows that run, but stopping the load is no recovery.
+  void take_drain(std::size_t position, const Observation& run) {
+    Cell& cell = report_.cells[position];
+    const Inquiry& inquiry = inquiries_[position];
+    cell.state = Cell::State::done;
+    const Effect later = effect_between(baselines_.at(inquiry.next), run, inquiry.next.timing);
+    if (cell.effect.has(Cost::damaged) || !later.has(Cost::damaged)) return;
+    const std::string lasting_harm = cell.effect.lasting_harm;
+    show(position, run);
+    cell.effect.recovery.reset();
+    cell.effect.lasting_harm = lasting_harm;
   }
 
   // There is only one surge, and it comes last, so it does not depend on what the others have left.

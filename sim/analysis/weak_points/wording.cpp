@@ -241,7 +241,7 @@ std::vector<std::string> details_of(const Cell& cell) {
   return details;
 }
 
-std::string aim_text(const Moment& moment, std::size_t tried) {
+std::string aim_text(const trials::Moment& moment, std::size_t tried) {
   return fmt::format("The fault began just after {} {}.{}", moment.node, moment.after,
                      tried > 1 ? fmt::format(" Of the {} moments that were tried, none did more damage.", tried) : "");
 }

@@ -1,7 +1,7 @@
 // The words of a report, which the terminal, the window and the page share.
 #pragma once
 
-#include "analysis/weak_points/moments.h"
+#include "analysis/trials/moments.h"
 #include "analysis/weak_points/observation.h"
 
 namespace orrery::weak_points {
@@ -20,7 +20,7 @@ std::string sentence_of(const Cell& cell);
 // Sentences on each operation, the mechanism, the data and the recovery.
 std::vector<std::string> details_of(const Cell& cell);
 // For Cell::aim. The moment was chosen among `tried`.
-std::string aim_text(const Moment& moment, std::size_t tried);
+std::string aim_text(const trials::Moment& moment, std::size_t tried);
 
 struct Headline {
   std::size_t cell = 0;

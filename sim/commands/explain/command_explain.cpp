@@ -11,10 +11,12 @@
 #include "commands/common/progress_line.h"
 #include "commands/explain/explain_apply.h"
 #include "commands/explain/explain_text.h"
+#include "commands/explain/limits_view.h"
 #include "commands/explain/live_text.h"
 #include "export/changed_policies.h"
 #include "kit/program_binding.h"
 #include "output/interrupt.h"
+#include "output/output_file.h"
 #include "run/programs.h"
 #include "text/json.h"
 #include "text/shell_word.h"
@@ -41,7 +43,7 @@ class ExplainCommand {
     if (options_.apply && !output::is_interrupted()) return apply(*report, *options_.apply);
     print(options_.json ? explain::report_json(*report) + "\n" : final_text(*report));
     if (options_.apply) complain(fmt::format("interrupted, so {} was not written", options_.output), "explain");
-    return ExitCode::held;
+    return options_.svg.empty() ? ExitCode::held : write_map(*report);
   }
 
  private:
@@ -51,6 +53,7 @@ class ExplainCommand {
     request.jobs = options_.jobs == 0 ? available_processors() : options_.jobs;
     request.runs_max = options_.runs.value_or(request.runs_max);
     request.seeks_remedies = !options_.causes_only;
+    request.maps_limits = options_.limits;
     request.is_cancelled = output::is_interrupted;
     request.on_result = [this](const explain::Report& so_far) { show_result(so_far); };
     request.on_progress = [this](std::size_t done, std::size_t planned) {
@@ -90,12 +93,25 @@ class ExplainCommand {
                        binding_options());
   }
 
-  std::string final_text(explain::Report report) const {
-    if (report.is_cut_short && !output::is_interrupted()) report.summary += " Raise the limit with --runs.";
+  std::string explained_command(const explain::Report& report) const {
     std::string command = run_command_line(options_.scenario, report);
     if (!options_.as.empty()) command += " --as " + shell_word(options_.as);
     for (const std::string& change : options_.set) command += " --set " + shell_word(change);
-    return explanation_text(report, command, layout_);
+    return command;
+  }
+
+  std::string final_text(explain::Report report) const {
+    if (report.is_cut_short && !output::is_interrupted()) report.summary += " Raise the limit with --runs.";
+    return (report.limits ? limits_text : explanation_text)(report, explained_command(report), layout_);
+  }
+
+  ExitCode write_map(const explain::Report& report) const {
+    if (output::is_interrupted() || !report.limits) {
+      complain(fmt::format("the map is incomplete, so {} was not written", options_.svg), "explain");
+      return ExitCode::held;
+    }
+    const auto written = output::write_file(options_.svg, limits_svg(report, explained_command(report)));
+    return written ? ExitCode::held : refuse("explain", written.error());
   }
 
   static std::string missing_remedy(const explain::Report& report, std::uint64_t number) {

@@ -12,8 +12,8 @@ struct ExplainOptions {
   unsigned jobs = 0;                   // 0: one per processor
   std::optional<std::uint64_t> runs;   // the limit
   std::optional<std::uint64_t> apply;  // the number of a remedy, from 1
-  std::string output;
-  bool causes_only = false, all = false, quiet = false, json = false, progress = false;
+  std::string output, svg;
+  bool causes_only = false, limits = false, all = false, quiet = false, json = false, progress = false;
   ColorChoice color = ColorChoice::automatic;
 };
 
@@ -23,6 +23,7 @@ struct ExplainOptions {
 inline constexpr const char* kExplainExamples = R"(Examples:
   orrery explain ambassador/slow-replica
   orrery explain my-design.yaml --seed 17 --runs 500 --all
+  orrery explain ambassador/retry-storm --limits --svg limits.svg
   orrery explain my-design.yaml --apply 1 -o repaired.yaml)";
 
 inline Command declare_explain(ExplainOptions& options) {
@@ -38,7 +39,7 @@ inline Command declare_explain(ExplainOptions& options) {
   add_set(command, options.set);
   add_variant(command, options.variant, "Variant to explain (default: the first in which something goes wrong)");
   command.option("--runs", "N", store_count([&options](std::uint64_t runs) { options.runs = runs; }, 1),
-                 "Maximum number of runs (default 200)");
+                 "Maximum number of runs of the search (default 200)");
   add_jobs(command, options.jobs);
   command.flag("--causes-only", options.causes_only, "Find only the causes, which takes far fewer runs");
   command.flag("--all", options.all, "Print every finding, the lessons and the changes that did not help");
@@ -50,13 +51,21 @@ inline Command declare_explain(ExplainOptions& options) {
       .completes([](const Words&) { return Words{"1", "2", "3"}; });
   command.option("-o,--output,--out", "FILE", options.output, "File for the scenario that --apply writes")
       .writes(Writes::new_file);
+  command
+      .flag("--limits", options.limits,
+            "Print a map of the load against the fault's length, for the design and each remedy")
+      .excludes("--apply", "the latter prints only the difference");
+  command.option("--svg", "FILE", options.svg, "Write the map of --limits as a picture").writes(Writes::picture);
   command.flag("--json", options.json, "Print the explanation as JSON");
   command.flag("-q,--quiet", options.quiet, "Print only the remedies and the summary")
       .excludes("--all")
+      .excludes("--limits")
       .excludes("--causes-only", "the latter seeks no remedies");
   add_color(command, options.color);
   add_programs(command);
   command.check = [&options](const Command&) -> std::string {
+    if (!options.svg.empty() && !options.limits) return "--svg needs --limits, which makes the map";
+    if (options.svg == "-") return "--svg needs the name of a file";
     if (!options.apply && !options.output.empty()) return "-o needs --apply N, the number of the remedy to write";
     if (options.apply && (options.output.empty() || options.output == "-"))
       return "--apply needs -o FILE, the file for the repaired scenario";

@@ -134,6 +134,9 @@ class ReportText {
         add({fmt::format("  {:9}orrery gui {}\n", "lesson", remedy.lesson)});
       add({option_line(remedy.option), Importance::option, Counted::detail, head});
     }
+    for (const std::string& other : report_.runners_up)
+      add({fmt::format("+  {}\n", hanging(other, 3, {layout_.width, true})), Importance::finding, Counted::detail,
+           head});
   }
 
   void add_rejected() {
@@ -173,12 +176,9 @@ class ReportText {
 }  // namespace
 
 std::string remedy_text(const explain::Remedy& remedy, std::size_t number, const ExplainLayout& layout) {
-  const std::string seeds = remedy.seeds == 0
-                                ? " (the harm was too rare to test at other seeds)"
-                                : fmt::format(" (helps at {} of {} other seeds)", remedy.seeds_helped, remedy.seeds);
-  const std::string head =
-      hanging(fmt::format("{}: {}{}", remedy.name, remedy.figures, seeds), 3, {layout.width, true});
-  return fmt::format("{}\n{}{}", layout.paint.bold(fmt::format("{}. {}", number, head)),
+  const std::string head = hanging(fmt::format("{}: {}", remedy.name, remedy.figures), 3, {layout.width, true});
+  return fmt::format("{}\n{}{}{}", layout.paint.bold(fmt::format("{}. {}", number, head)),
+                     remedy.holds.empty() ? "" : fmt::format("   {}\n", hanging(remedy.holds, 3, {layout.width, true})),
                      labelled_line("change", remedy.detail, layout), labelled_line("price", remedy.price, layout));
 }
 

@@ -10,7 +10,7 @@ namespace orrery::cli {
 
 struct ExplainLayout {
   std::size_t width = 80;
-  std::size_t rows_max = 30;  // in a preview, a line that the terminal wraps counts as several
+  std::size_t rows_max = 40;  // in a preview, a line that the terminal wraps counts as several
   bool shows_all = false;     // everything, in any number of rows
   Paint paint = Paint();
   bool shows_findings = true;  // otherwise only the remedies and the summary

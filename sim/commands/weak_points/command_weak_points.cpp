@@ -57,7 +57,7 @@ class WeakPointsText {
     if (options_.seed) text += fmt::format(" --seed {}", report_.seed);
     if (!report_.variant.empty()) text += " --variant " + shell_word(report_.variant);
     for (const std::string& change : options_.set) text += " --set " + shell_word(change);
-    return fmt::format("  {}\n", paint_.faint(text + binding_options() + " " + weak_points::option_of(cell)));
+    return fmt::format("  {}\n", paint_.faint(text + binding_options() + " " + trials::option_of(cell.overrides)));
   }
 
   std::string headlines() const {

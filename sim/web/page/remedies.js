@@ -26,7 +26,7 @@ import { isCurrent, isSameStage, session } from "./session.js";
  */
 
 /** @type {Report} */
-const NO_REPORT = { findings: [], remedies: [], rejected: [], summary: "" };
+const NO_REPORT = { findings: [], remedies: [], rejected: [], runners_up: [], summary: "" };
 
 /** @type {Search | undefined} */
 let latest;
@@ -108,7 +108,8 @@ function fillFold(id, title, items) {
 
 /** @param {Search} [search] */
 function showFolds(search) {
-  const { rejected } = search?.report ?? NO_REPORT;
+  const { rejected, runners_up: runnersUp } = search?.report ?? NO_REPORT;
+  element("runners-up").replaceChildren(...runnersUp.map(text => make("p", "quiet", text)));
   fillFold("rejected", `${rejected.length} ${rejected.length === 1 ? "change" : "changes"} did not help`, rejected.map(text => make("li", "quiet", text)));
   fillFold("tested-causes", "Tested causes", search?.report.findings.map(finding => causesOf(finding, search.order)) ?? []);
   if (session.task) element("tested-causes").setAttribute("open", "");

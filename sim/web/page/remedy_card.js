@@ -63,13 +63,13 @@ function settle(card) {
 
 /** @param {Remedy} remedy @param {Role} role @param {{edit: () => void, compare: () => void}} actions */
 export function remedyCard(remedy, role, { edit, compare }) {
-  const { name, detail, figures, price, seeds, seeds_helped: helped } = remedy, [exportButton, exportList] = exportControls(remedy);
+  const { name, detail, figures, price, holds, fragile } = remedy, [exportButton, exportList] = exportControls(remedy);
   const card = make("section", "remedy " + role,
     make("div", "ends", make("h3", "", name), lessonLink(remedy)),
     make("p", "", detail),
     harmBar(remedy),
-    make("div", "ends", make("b", "held", figures), seeds ? make("span", "quiet", `${helped} of ${seeds} seeds`) : ""),
-    seeds ? "" : make("p", "quiet", "The harm was too rare to test at other seeds."),
+    make("div", "ends", make("b", fragile ? "" : "held", figures)),
+    make("p", fragile ? "failed" : "", holds),
     make("p", "quiet", "Price: " + price),
     make("div", "actions", button(EDIT_LABELS[role], edit, role === "best" ? "edit primary" : "edit"), button("Compare", compare, "compare"),
       exportButton, role === "applied" ? make("b", "held", "✓ Applied") : ""),

@@ -25,7 +25,7 @@
 /**
  * As in analysis/explain/explain.h. It has either the repaired `text`, or the `error` that prevents it.
  * @typedef {{name: string, detail: string, figures: string, left: number, price: string, lesson: string,
- *   seeds_helped: number, seeds: number, overrides: Override[], text?: string, error?: string,
+ *   holds: string, fragile: boolean, overrides: Override[], text?: string, error?: string,
  *   exports: {label: string, file: string, text: string}[]}} Remedy
  */
 
@@ -112,7 +112,7 @@
  * @property {{text: string, note?: string, part?: string, at?: number}} build
  * @property {{result: object, verdict: string, file?: Uint8Array}} run
  * @property {{sentence: string, consequence: string, data: string, badge: {light: number, text: string, note: string}, checks: {verdict: string, text: string}[]}} verdict the first check is the whole
- * @property {{findings: Explained[], remedies: Remedy[], rejected: string[], summary: string}} explain
+ * @property {{findings: Explained[], remedies: Remedy[], rejected: string[], runners_up: string[], summary: string}} explain
  * @property {{figures: string[][], findings: string[], notes: string[], damage: string}} summarise
  * @property {{report: object, hasFailed: boolean}} fuzz
  * @property {{headline: string, notes: string[], text?: string, at?: number}} shrink

@@ -14,12 +14,14 @@
 #include "kit/system_graph.h"
 #include "scenario/scenario.h"
 
-namespace orrery::weak_points {
+namespace orrery::trials {
 
 struct Moment {
   std::string node;   // "shop-1"
   Duration at;        // of the strike
   std::string after;  // what the node has just done: "got a response from db"
+
+  bool operator==(const Moment&) const = default;
 };
 void to_json(nlohmann::ordered_json& json, const Moment& moment);
 void from_json(const nlohmann::ordered_json& json, Moment& moment);
@@ -33,4 +35,4 @@ bool is_for_coordination(const Link& link);
 // a group with a leader, they are those of a node that leads at the time.
 tl::expected<Moments, std::string> find_moments(const Scenario& scenario, std::uint64_t seed, Duration from);
 
-}  // namespace orrery::weak_points
+}  // namespace orrery::trials

@@ -1,4 +1,4 @@
-#include "analysis/weak_points/moments.h"
+#include "analysis/trials/moments.h"
 
 #include <algorithm>
 #include <set>
@@ -16,7 +16,7 @@
 #include "run/run.h"
 #include "services/metrics/leader_watch.h"
 
-namespace orrery::weak_points {
+namespace orrery::trials {
 
 namespace {
 
@@ -144,4 +144,4 @@ tl::expected<Moments, std::string> find_moments(const Scenario& scenario, std::u
   return run_scenario(scenario, request).map([&](const RunResult&) { return watch.moments(); });
 }
 
-}  // namespace orrery::weak_points
+}  // namespace orrery::trials

@@ -1,0 +1,30 @@
+// Carries out trials (analysis/trials/trial.h) as reruns of one explanation.
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include "analysis/explain/reruns.h"
+#include "analysis/trials/relatives.h"
+
+namespace orrery::explain {
+
+struct Trial {
+  Overrides design = {};
+  trials::Relative relative = {};
+  std::optional<trials::Timing> timing = {};  // of its last step under load; by default it starts with the relative's
+  bool is_prolonged = true;                   // otherwise the load ends with the given step
+
+  // The rest is filled in.
+  Rerun loaded = {}, last = {};          // they differ if the trial has a step without load
+  std::optional<RunResult> result = {};  // with what that step has shown; nothing if a run failed or was not made
+  RunOutcome outcome = {};
+  trials::Outlook outlook = {};  // when the load ended
+
+  bool is_drained() const { return loaded.overrides != last.overrides; }
+};
+
+// The steps of all trials run side by side, until only `reserve` runs are left.
+void carry_out(std::span<Trial> all, Reruns& reruns, std::size_t reserve = 0);
+
+}  // namespace orrery::explain

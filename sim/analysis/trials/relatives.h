@@ -1,0 +1,56 @@
+// The user's faults are one sample of a family. Their relatives strike at another moment or another instance, last
+// longer, or meet more load.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "analysis/trials/moments.h"
+#include "analysis/trials/trial.h"
+
+namespace orrery::trials {
+
+// The default is the scenario itself.
+struct Relative {
+  std::uint64_t seed_offset = 0;
+  Duration shift = {};  // of all faults and commands
+  double length = 1;    // a factor for all time in which a fault is active; 0 switches the faults off
+  double load = 1;      // a factor
+  bool hits_next_instance = false;
+  bool is_slowdown = false;  // the nodes that would stop or fail are only slow
+  // The fault with this id strikes at the moment instead. If it hits one instance, that is the moment's node.
+  std::string aimed_fault = {};
+  Moment moment = {};
+
+  bool operator==(const Relative&) const = default;
+};
+inline constexpr int kRelativeSlowdown = 5;
+
+// What a scenario's faults allow to vary.
+struct Script {
+  Duration begin = {};            // of the first fault
+  std::vector<Duration> periods;  // the lengths of the periods with a fault that ends
+  std::string noun = {};          // of the faults in those periods, or else of all: "pause"; "fault" if they differ
+  bool names_instance = false;    // of a group that has others
+  bool stops_nodes = false;       // or makes them fail
+};
+// `seed` decides the times that are drawn.
+Script script_of(const Scenario& scenario, std::uint64_t seed);
+
+struct Setup {
+  Overrides overrides;  // without those for the length of the run
+  Timing timing;        // the first step of its trial. It has at least the scenario's own aftermath
+};
+// `seed` is without the relative's offset.
+Setup setup_of(const Relative& relative, const Scenario& scenario, std::uint64_t seed);
+
+// "a pause of 8 s", "faults 4 times as long". The script must have a period.
+std::string length_text(const Script& script, double length);
+// "200/s", "16 users"; empty if no load can be scaled.
+std::string load_text(const Scenario& scenario, double load);
+// A phrase that begins a sentence: "with a pause of 8 s at 200/s", "with the fault 12 s later and seed 3".
+std::string relative_text(const Relative& relative, const Scenario& scenario, std::uint64_t seed);
+
+}  // namespace orrery::trials
