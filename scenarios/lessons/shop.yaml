@@ -36,6 +36,12 @@ runs:
     title: Three attempts
     set: { system.browser.arrivals: closed think=100ms, run_for: 4500ms }
     faults: [{ at: 2s, start: browser }, { id: crash, at: 3s, crash: leader of shard }]
+  busy-short: { scenario: systems/storm.yaml, set: { system.app.arrivals.rate: 8/s, faults.pause.for: 500ms } }
+  busy-middle: { scenario: systems/storm.yaml, set: { system.app.arrivals.rate: 8/s, faults.pause.for: 1s } }
+  busy-long: { scenario: systems/storm.yaml, set: { system.app.arrivals.rate: 8/s, faults.pause.for: 2s } }
+  idle-short: { scenario: systems/storm.yaml, set: { system.app.arrivals.rate: 4/s, faults.pause.for: 500ms } }
+  idle-middle: { scenario: systems/storm.yaml, set: { system.app.arrivals.rate: 4/s, faults.pause.for: 1s } }
+  idle-long: { scenario: systems/storm.yaml, set: { system.app.arrivals.rate: 4/s, faults.pause.for: 2s } }
 
 moments:
   order: { request: place, after: { at: start, plus: 3s } }
@@ -320,3 +326,20 @@ steps:
       - Keep the path to the confirmation short, and do the rest afterwards.
       - Before the confirmation, a failure costs time or leaves the outcome unknown. After it, a failure costs freshness.
       - Patterns work only if their timeouts and retries fit together.
+
+  - title: "Going further: a map of limits"
+    say: >-
+      One fault is only a sample. Here a backend that its caller retries pauses at 2 s, and the map shows the requests
+      that succeed from 20 s on. At the higher load, a slightly longer pause starts a retry storm that never ends.
+    table:
+      - [Load, Pause of 500 ms, Pause of 1 s, Pause of 2 s]
+      - [8 requests a second, "{busy-short: success_rate of app during 20s..24s}",
+         "{busy-middle: success_rate of app during 20s..24s}", "{busy-long: success_rate of app during 20s..24s}"]
+      - [4 requests a second, "{idle-short: success_rate of app during 20s..24s}",
+         "{idle-middle: success_rate of app during 20s..24s}", "{idle-long: success_rate of app during 20s..24s}"]
+    check:
+      - "{busy-short: success_rate of app during 20s..24s} == 100%"
+      - "{busy-middle: success_rate of app during 20s..24s} == 0%"
+      - "{idle-long: success_rate of app during 20s..24s} == 100%"
+    notes: >-
+      `orrery explain ambassador/retry-storm --limits` draws such a map, and shows how far each remedy moves the cliff.

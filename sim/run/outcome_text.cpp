@@ -49,6 +49,7 @@ std::string_view cost_tag(Cost cost) {
   switch (cost) {
     case Cost::damaged: return "data errors";
     case Cost::job_runs: return "bad job runs";
+    case Cost::behind: return "backlog";
     case Cost::leadership: return "without one leader";
     default: return cost_name(cost);
   }

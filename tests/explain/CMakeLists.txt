@@ -1,7 +1,10 @@
-orrery_tests(explain SOURCES declarations_test.cpp effect_test.cpp LINKS orrery_explain)
+orrery_tests(explain SOURCES declarations_test.cpp effect_test.cpp holding_test.cpp trials_test.cpp
+  LINKS orrery_explain)
 orrery_python_test("explain: command" command_test.py)
 orrery_python_test("explain: mechanisms" mechanism_test.py)
 orrery_python_test("explain: applying a remedy" apply_test.py)
 orrery_python_test("explain: deployments" deployment_test.py)
 orrery_python_test("explain: assumed values" assumed_test.py)
 orrery_python_test("explain: systems like imported drafts" drafts_test.py)
+orrery_python_test("explain: settings on the path" path_test.py)
+orrery_python_test("explain: the family of a fault, and the limits" family_test.py)

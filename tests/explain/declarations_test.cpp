@@ -5,6 +5,8 @@
 #include <catch2/catch.hpp>
 
 #include "analysis/explain/explain.h"
+#include "analysis/explain/other_values.h"
+#include "analysis/moves/design_settings.h"
 #include "kit/phrase_text.h"
 #include "patterns/registry.h"
 #include "services/calls/policies.h"
@@ -48,6 +50,54 @@ TEST_CASE("safer values, phrases and risks name settings and values that exist")
     check_effects(*kind.parameters);
     for (const Risk& risk : kind.risks) CHECK((risk.setting.empty() || kind.parameters->find(risk.setting) != nullptr));
   }
+}
+
+TEST_CASE("a setting's other values follow from its type, its default and its range") {
+  const auto values = [](ParameterType type, std::string_view initial, std::string_view range, std::string_view now) {
+    std::string texts;
+    for (const explain::OtherValue& value : explain::other_values({"x", type, initial, range, "Help"}, now))
+      texts += (texts.empty() ? "" : " ") + value.text;
+    return texts;
+  };
+  using enum ParameterType;
+  CHECK(values(boolean, "false", "", "false") == "true");
+  CHECK(values(choice, "b", "a|b|c", "c") == "b a");
+  CHECK(values(integer, "1", "1..1000", "16") == "64 4");
+  CHECK(values(integer, "1", "3..20", "8") == "20 3");
+  CHECK(values(integer, "1", "1..", "1") == "4");
+  CHECK(values(duration, "none", "1ms..1h", "2s") == "none 8s 500ms");
+  CHECK(values(duration, "1s", "1s..1h", "1000ms") == "4s");
+  CHECK(values(duration, "none", "", "none").empty());
+  CHECK(values(duration_range, "1s..2s", "", "1s..2s") == "4s..8s 250ms..500ms");
+  CHECK(values(percent, "50%", "", "50%") == "100% 12.5%");
+  CHECK(values(text, "none", "", "/health") == "none");
+}
+
+TEST_CASE("each setting that describes the problem is declared") {
+  for (const std::string_view given : moves::given_settings()) {
+    INFO(given);
+    const auto is_given = [&](const Parameter& setting) {
+      return setting.path == given || setting.path.starts_with(std::string(given) + ".");
+    };
+    const auto declares = [&](const NodeKind& kind) { return std::ranges::any_of(*kind.parameters, is_given); };
+    CHECK((std::ranges::any_of(call_policies, is_given) || std::ranges::any_of(node_kinds(), declares)));
+  }
+}
+
+TEST_CASE("a remedy changes the design, and not the load, the work or the faults") {
+  const Scenario scenario = ParsedScenario(kFailingSystem).load({}).value();
+  const auto is_design = [&](std::string_view path, std::string_view value) {
+    return moves::changes_design(system_of(scenario.groups.front().values), path, value);
+  };
+  for (const std::string_view path : {"system.api.workers", "system.api.count", "system.user.calls.api.timeout",
+                                      "call_defaults.timeout", "system.api.deployment.grace"})
+    CHECK(is_design(path, "2"));
+  for (const std::string_view path : {"system.user.count", "system.user.arrivals.rate", "system.api.error_rate",
+                                      "system.api.handles.get.service_time", "system.user.calls.api.times",
+                                      "faults.one.for", "run_for", "network.preset"})
+    CHECK_FALSE(is_design(path, "2"));
+  CHECK_FALSE(is_design("system.api", "none"));
+  CHECK_FALSE(is_design("system.api.deployment", "none"));
 }
 
 TEST_CASE("clues name distinct events and known gaps") {

@@ -221,7 +221,12 @@ TEST_CASE("moves take their values from a deployment, and do not count its spare
         "api.queue.limit=2 api.workers=2");
   CHECK(offer("pre-stop", "endpoint_delay: 4s") == "api.deployment.pre_stop=5s");
   CHECK(offer("pre-stop", "pre_stop: 2s").empty());
-  CHECK(first_offer("autoscale", "api", tiers()).empty());
+  CHECK(first_offer("autoscale", "api", tiers("kind: service, count: 2, workers: 8"), {{"run_for", "60s"}}) ==
+        "api.deployment={ start_time: 10s, pre_stop: 2s, readiness_probe: { period: 1s, queued: false }, "
+        "autoscale: { min: 2, max: 8, workers: 50% } }");
+  CHECK(first_offer("autoscale", "api", tiers(), {{"run_for", "60s"}, {"system.user.calls.api.balance", "leader"}})
+            .empty());
+  CHECK(first_offer("autoscale", "api", tiers(), {{"run_for", "20s"}}).empty());
 }
 
 TEST_CASE("calls become non-blocking only where a worker waits for them, and has no further work") {

@@ -35,6 +35,11 @@ class AimedFaults(ProgramTest):
     def test_a_paused_leader_overwrites_its_successor_without_fencing(self):
         self.check("unfenced", "job leader paused", "no-stale-writes", "system.job.election.fencing=true")
 
+    def test_the_aimed_cells_come_after_the_released_ones(self):
+        faults = [cell["fault"] for cell in self.cells("dual-write").values()]
+        self.assertEqual(faults, sorted(faults, key=lambda fault: fault in AIMED))
+        self.assertIn(faults[-1], AIMED)
+
     def test_a_kill_after_a_commit_loses_its_event_without_an_outbox(self):
         self.check("dual-write", "shop killed mid-write", "data_lost", "system.shop.feed.outbox=true")
 

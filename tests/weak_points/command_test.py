@@ -5,6 +5,7 @@ import shlex
 import signal
 import subprocess
 import unittest
+from pathlib import Path
 
 import suite
 from harness import ProgramTest
@@ -113,6 +114,12 @@ class WeakPoints(ProgramTest):
 """)
         self.assertEqual(cells["bus crashed"]["surprise"], "damage")
         self.assertEqual(cells["bus hung"]["outcome"]["damaged"], 0)
+
+    @suite.slow
+    def test_a_harm_that_comes_late_in_the_users_run_is_seen(self) -> None:
+        report = self.json("weak-points", Path(__file__).with_name("cases") / "leak.yaml")
+        self.assertFalse(report["healthy"])
+        self.assertIn("Even without a fault, 1,056 requests from user failed", str(report["notes"]))
 
     def test_a_cluster_without_clients_loses_its_leader(self) -> None:
         report = self.json("weak-points", self.scenario(" { server: { kind: raft, count: 3 } }"))

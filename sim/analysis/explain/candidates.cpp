@@ -114,7 +114,10 @@ std::vector<Candidate> candidates_for(const RunFinding& finding, const Scenario&
   std::ranges::stable_sort(all, {}, [&](const Suggestion& one) {
     const bool is_made_for_it =
         (one.candidate.bears_on & harms::of(finding.kind)) != 0 || one.candidate.move != nullptr;
-    return std::tuple(!one.candidate.is_blamed_by(finding), !one.is_diagnosed, one.turn, !is_made_for_it,
+    // Capacity that needs a new deployment rests on an assumed start time, so it comes last.
+    const bool is_assumed =
+        one.candidate.is_capacity() && one.candidate.overrides.front().first.ends_with(".deployment");
+    return std::tuple(is_assumed, !one.candidate.is_blamed_by(finding), !one.is_diagnosed, one.turn, !is_made_for_it,
                       !one.candidate.is_chosen, one.candidate.move == nullptr);
   });
   std::vector<Candidate> candidates;

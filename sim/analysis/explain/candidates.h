@@ -1,14 +1,18 @@
-// The changes that may reduce a harm: the catalogue's moves, and the safer values that settings declare.
+// The changes that may reduce a harm: the catalogue's moves, other values of settings, and the scenario's variants.
 #pragma once
 
 #include <cctype>
 
 #include "analysis/explain/evidence.h"
+#include "analysis/explain/other_values.h"
 #include "analysis/explain/reruns.h"
 
 namespace orrery::explain {
 
 struct Candidate : moves::Change {
+  // What speaks for a change of a setting, the strongest first: the scenario offers it, or writes the setting out.
+  enum class Source : std::uint8_t { variant, knob, written, declaration };
+
   std::string name = {};                // the same at every place: "Bulkhead", "Shorter session"
   std::string group = {}, target = {};  // its place; both are empty for a setting of a fault
   const moves::Move* move = nullptr;    // nullptr for a single setting
@@ -19,6 +23,11 @@ struct Candidate : moves::Change {
   bool is_chosen = false;          // it changes a value that the user chose in place of a default
   bool is_defect = false;          // it sets a share of failures to 0%, and so tests a cause instead of a remedy
   std::string_view drawback = {};  // of a setting, if a run may not show it
+  Source source = Source::declaration;
+  OtherValue::Direction direction = OtherValue::Direction::other;
+  std::string as_cause = {};       // "balance random on api → db"; empty if the present value can be no cause
+  bool is_guess = false;           // no declaration and no variant says that it helps against anything
+  bool weakens_safeguard = false;  // of the data, which another fault can need; it can be a cause, but no remedy
 
   bool is_capacity() const { return type == moves::Move::Type::capacity; }
   bool is_blamed_by(const RunFinding& finding) const {
@@ -31,8 +40,14 @@ inline std::string capitalised(std::string text) {
   return text;
 }
 
-// In setting_candidates.cpp.
+// In alternatives.cpp. The changes that lead to the scenario's other variants, and to the other values of its knobs.
+std::vector<Candidate> alternatives_of(const Scenario& scenario);
+
+// In setting_candidates.cpp. The safer values that settings declare.
 std::vector<Candidate> setting_candidates(const Scenario& scenario);
+// The scenario's alternatives, and the other values of each setting on the harm's path, the most promising first. None
+// of them changes the load or the faults.
+std::vector<Candidate> path_candidates(const Scenario& scenario, const Evidence& evidence);
 // The timers of a section must keep their order. This changes the others in proportion to an adjusted one.
 Candidate with_section_scaled(Candidate adjustment, const Scenario& scenario);
 

@@ -29,7 +29,10 @@ double total_harm(const Inquiry& inquiry, const RunOutcome& outcome, const RunOu
 double harm_of(const Inquiry& inquiry, std::size_t position, const Effect& untreated, const Effect& effect) {
   const Effect::Part& part = effect.findings.at(position);
   const bool has_total = !part.is_beyond_outcome && (counts_requests(part.cost) || part.cost <= Cost::job_runs);
-  return has_total ? total_harm(inquiry, credited(untreated, effect), untreated.outcome) : part.amount;
+  if (!has_total) return part.amount;
+  // A latency that falls by half can leave as many requests above the threshold.
+  const double weight = inquiry.finding.kind == Harm::high_latency ? effect.outcome.longest_wait.seconds() : 1;
+  return weight * total_harm(inquiry, credited(untreated, effect), untreated.outcome);
 }
 
 std::string new_set_aside_text(const RunResult& before, const RunResult& after) {
@@ -126,7 +129,7 @@ void Family::meet(const Overrides& design, std::size_t lead, const std::vector<M
     if (!first.result || !after.result) continue;
     Trial before{.relative = first.relative, .timing = after.timing, .is_prolonged = false};
     carry_out({&before, 1}, reruns_);
-    if (before.result && !is_better(decision_between(whole_effect(before), whole_effect(after)))) {
+    if (before.result && meeting_of(members[i], first, before, after, lead).left() > kReduced) {
       before.is_prolonged = true;
       carry_out({&before, 1}, reruns_);
       after.timing = before.timing;

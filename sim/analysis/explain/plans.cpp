@@ -14,6 +14,13 @@ namespace {
 // So many runs are kept for each remedy that is shown, and for the design as it is.
 constexpr std::size_t kRunsOfFamily = 8;
 
+bool undoes(const Overrides& later, const Overrides& earlier) {
+  for (const auto& [path, value] : later)
+    for (const auto& [earlier_path, earlier_value] : earlier)
+      if (path == earlier_path ? value != earlier_value : is_within(earlier_path, path)) return true;
+  return false;
+}
+
 // Two values of a setting are one sort of change, and so is all capacity.
 bool is_same_sort(const Candidate& one, const Candidate& other) {
   return one.name == other.name || one.overrides.front().first == other.overrides.front().first ||
@@ -53,10 +60,19 @@ Confirmation at_further_seeds(const Plan& plan) {
                                        cost_text(one.after.outcome, one.decision->cost))};
     if (one.kind != Meeting::Kind::chance || !has_harm(one, plan.meetings, plan.cost)) continue;
     ++found.seeds;
-    found.helped += is_better(one.decision) ? 1 : 0;
+    found.helped += one.left() <= kReduced ? 1 : 0;
   }
   if (found.seeds > 0 && found.helped == 0) found.objection = "it helped at no other seed or moment";
   return found;
+}
+
+// A remedy that holds comes before one that suits only this fault, unless that one removes a more severe harm.
+auto grade_of(const Plan& plan) {
+  const bool never_recovers = std::ranges::any_of(plan.meetings, [](const Meeting& one) {
+    return !one.recovers && (one.kind == Meeting::Kind::scripted || one.kind == Meeting::Kind::longer);
+  });
+  return std::tuple{plan.holding() == Holding::worsens, plan.decision ? plan.decision->cost : plan.cost, plan.is_fragile(),
+          never_recovers};
 }
 
 }  // namespace
@@ -67,6 +83,11 @@ Overrides overrides_of(const Changes& changes) {
   return all;
 }
 
+bool is_in_conflict(const Changes& earlier, const Candidate& one) {
+  const Overrides made = overrides_of(earlier);
+  return undoes(one.overrides, made) || (one.move == nullptr && undoes(made, one.overrides));
+}
+
 std::string detail_of(const Changes& changes) {
   std::vector<std::string> details;
   details.reserve(changes.size());
@@ -75,6 +96,12 @@ std::string detail_of(const Changes& changes) {
 }
 
 bool Plan::has_capacity() const { return std::ranges::any_of(changes, &Candidate::is_capacity); }
+
+bool Plan::is_variant() const { return changes.size() == 1 && changes.front().source == Candidate::Source::variant; }
+
+bool Plan::has_guess() const { return std::ranges::any_of(changes, &Candidate::is_guess); }
+
+bool Plan::weakens_safeguard() const { return std::ranges::any_of(changes, &Candidate::weakens_safeguard); }
 
 Plans::Plans(const std::vector<Inquiry>& inquiries, Reruns& reruns)
     : inquiries_(inquiries),
@@ -140,39 +167,32 @@ bool Plans::helps(const Plan& plan) const {
   return false;
 }
 
-// A remedy that holds comes before one that suits only this fault, unless that one removes a more severe harm. More
-// machines come after a pattern that is enough.
-Plans::Grade Plans::grade_of(const Plan& plan) const {
-  const auto is_enough = [&](const Plan& other) {
-    return !other.has_capacity() && !other.is_fragile() && other.changes.size() <= kChangesMax && helps(other) &&
-           share_left(other, plan.lead) <= kNearlyGone;
-  };
-  const bool never_recovers = std::ranges::any_of(plan.meetings, [](const Meeting& one) {
-    return !one.recovers && (one.kind == Meeting::Kind::scripted || one.kind == Meeting::Kind::longer);
-  });
-  return {plan.holding() == Holding::worsens, plan.decision ? plan.decision->cost : plan.cost, plan.is_fragile(),
-          never_recovers, plan.has_capacity() && std::ranges::any_of(all_, is_enough)};
-}
-
 // At an equal outcome, a pattern comes before capacity, and fewer changes come before more.
 const Plan* Plans::best_of(std::vector<const Plan*> plans) const {
-  const auto grade = [this](const Plan* plan) { return grade_of(*plan); };
+  const auto grade = [](const Plan* plan) { return grade_of(*plan); };
   const auto best_grade = grade(std::ranges::min(plans, {}, grade));
   std::erase_if(plans, [&](const Plan* plan) { return grade(plan) != best_grade; });
   std::vector<Steps> steps;
   steps.reserve(plans.size());
-  for (const Plan* plan : plans)
-    steps.push_back(family_steps(steps_of(original_, original_, plan->effect), plan->meetings, plan->cost));
+  for (const Plan* plan : plans) {
+    Steps& mean = steps.emplace_back(family_steps(steps_of(original_, original_, plan->effect), plan->meetings, plan->cost));
+    // More machines cost money every day, so they must remove a unit more of the harm than a pattern does.
+    if (plan->has_capacity()) mean.at(static_cast<std::size_t>(plan->cost)) += 1;
+  }
   return plans[std::ranges::min(equally_best(steps), {}, [&](std::size_t position) {
     const Plan& plan = *plans[position];
     const RunOutcome& outcome = plan.effect.outcome;
-    return std::tuple(plan.has_capacity(), plan.changes.size(), outcome[Cost::failed], outcome.capacity);
+    return std::tuple(plan.has_capacity(), plan.changes.size(), plan.has_guess(), outcome[Cost::failed], outcome.capacity);
   })];
 }
 
 bool Plans::has_needless_change(const Plan& plan) const {
   return std::ranges::any_of(all_, [&](const Plan& part) {
     if (helps_only_by(plan, part) && helps(part)) return true;
+    // Among many guesses, one often suits this very fault by chance. So it must clearly beat each change with a reason.
+    if (plan.has_guess() && !part.has_guess() && !part.is_fragile() && part.changes.size() <= kChangesMax &&
+        helps(part) && share_left(part, 0) <= share_left(plan, 0) + kNearlyGone)
+      return true;
     const auto is_in_plan = [&](const Candidate& change) {
       return std::ranges::count(plan.changes, change.overrides, &Candidate::overrides) > 0;
     };
@@ -186,7 +206,10 @@ bool Plans::has_needless_change(const Plan& plan) const {
 std::vector<const Plan*> Plans::ranked() const {
   std::vector<const Plan*> helpful;
   for (const Plan& plan : all_)
-    if (helps(plan) && plan.changes.size() <= kChangesMax && !has_needless_change(plan)) helpful.push_back(&plan);
+    // A guess that does not hold has fitted this fault by chance.
+    if (helps(plan) && !plan.weakens_safeguard() && !(plan.has_guess() && plan.is_fragile()) &&
+        plan.changes.size() <= kChangesMax && !has_needless_change(plan))
+      helpful.push_back(&plan);
   std::vector<const Plan*> in_order;
   while (!helpful.empty()) std::erase(helpful, in_order.emplace_back(best_of(helpful)));
   return in_order;
@@ -207,6 +230,10 @@ std::vector<const Plan*> Plans::chosen(bool only_confirmed) const {
     take([&](const Plan& plan, const Plan& other) {
       return !inquiries_[i].is_secondary && share_left(plan, i) <= std::min(1.0, share_left(other, i)) - (1 - kReduced);
     });
+  // The user wants to know how the scenario's own variant compares.
+  take([](const Plan& plan, const Plan& other) {
+    return plan.is_variant() && !plan.is_fragile() && !other.is_variant() && plan.fingerprint != other.fingerprint;
+  });
   take([](const Plan& plan, const Plan& other) { return sorts_shared(plan, other) == 0; });
   take([](const Plan& plan, const Plan& other) { return sorts_shared(plan, other) < other.changes.size(); });
   std::erase_if(best, [&](const Plan* plan) { return !taken.contains(plan); });

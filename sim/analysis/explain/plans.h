@@ -1,6 +1,7 @@
 // A plan is a list of changes that may become a remedy. Plans keeps those that were run, and ranks them.
 #pragma once
 
+#include <algorithm>
 #include <deque>
 
 #include "analysis/explain/candidates.h"
@@ -9,9 +10,13 @@
 namespace orrery::explain {
 
 inline constexpr std::size_t kChangesMax = 3, kRemediesShown = 3;
+// The search decides after each wave of runs what to try next. The size is fixed, so the jobs do not affect the result.
+inline constexpr std::size_t kWave = 4;
 
 using Changes = std::vector<Candidate>;
 Overrides overrides_of(const Changes& changes);
+// It would make the words of an earlier change untrue. A move may complete another, but a setting does not retune it.
+bool is_in_conflict(const Changes& earlier, const Candidate& one);
 std::string detail_of(const Changes& changes);
 
 struct Confirmation {
@@ -35,6 +40,9 @@ struct Plan {
   // It suits only the user's fault.
   bool is_fragile() const { return holding() >= Holding::narrows; }
   bool has_capacity() const;
+  bool is_variant() const;
+  bool has_guess() const;
+  bool weakens_safeguard() const;
   bool is_refuted() const { return confirmation && !confirmation->objection.empty(); }
 };
 
@@ -44,6 +52,7 @@ class Plans {
 
   // Runs the new ones. It leaves some runs for the confirmation.
   void run(const std::vector<Changes>& wave);
+  std::size_t spare_runs() const { return reruns_.runs_left() - std::min(reruns_.runs_left(), reserve_); }
   // nullptr if they have not run, or are not valid.
   const Plan* find(const Changes& changes) const;
   const std::deque<Plan>& all() const { return all_; }
@@ -65,9 +74,6 @@ class Plans {
   void confirm(const Plan& plan);
 
  private:
-  using Grade = std::tuple<bool, Cost, bool, bool, bool>;  // less is better
-
-  Grade grade_of(const Plan& plan) const;
   Effect effect_in(const RunOutcome& outcome, const RunResult& result) const;
   Plan& edit(const Plan& plan);
   const Plan* best_of(std::vector<const Plan*> plans) const;
@@ -82,6 +88,12 @@ class Plans {
   Effect original_;
   std::deque<Plan> all_;
 };
+
+// In setting_search.cpp. Adds a plan for each candidate that it runs alone. A last bisection can exceed `runs`.
+void search_settings(const Inquiry& inquiry, std::vector<Candidate> candidates, std::size_t runs, Plans& plans,
+                     Reruns& reruns);
+// Adds a cause to the first finding for the setting whose change reduces it, if further seeds confirm that.
+void name_spreading_setting(Inquiry& inquiry, Plans& plans, const Reruns& reruns);
 
 // In remedy_text.cpp. Fills in the report's findings, remedies and rejected changes from what is known so far.
 void report_plans(const Plans& plans, const std::vector<Inquiry>& inquiries, const Reruns& reruns, Report& report);

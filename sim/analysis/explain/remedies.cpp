@@ -9,27 +9,14 @@ namespace orrery::explain {
 
 namespace {
 
-// The search decides after each wave of runs what to try next. The size is fixed, so the jobs do not affect the result.
-constexpr std::size_t kWave = 4;
 // A finding gets so many single changes if one of them nearly removes it, if one reduces it, and otherwise.
 constexpr std::size_t kTriesIfCured = 18, kTriesIfReduced = 24, kTriesOtherwise = 48;
+// The other settings on the first finding's path get one in so many of the spare runs. A higher limit tries more.
+constexpr std::size_t kSettingShareIfCured = 40, kSettingShareOtherwise = 20;
 // So many further changes are tried on top of a plan.
 constexpr std::size_t kAdditions = 8;
 // A harm that depends on a race vanishes with almost any change, and each of those would have to be refuted.
 constexpr std::size_t kConfirmationsMax = 8, kProbesMax = 16;
-
-bool undoes(const Overrides& later, const Overrides& earlier) {
-  for (const auto& [path, value] : later)
-    for (const auto& [earlier_path, earlier_value] : earlier)
-      if (path == earlier_path ? value != earlier_value : is_within(earlier_path, path)) return true;
-  return false;
-}
-
-// It would make the words of an earlier change untrue. A move may complete another, but a setting does not retune it.
-bool is_in_conflict(const Changes& earlier, const Candidate& one) {
-  const Overrides made = overrides_of(earlier);
-  return undoes(one.overrides, made) || (one.move == nullptr && undoes(made, one.overrides));
-}
 
 Changes with(Changes changes, const Candidate& one) {
   changes.push_back(one);
@@ -50,11 +37,13 @@ class RemedySearch {
     note_drain();
     publish();
     for (auto wave = next_singles(); !wave.empty(); wave = next_singles()) try_wave(wave);
+    try_other_settings();
     for (std::size_t i = 0; i < leads_.size(); ++i)
       if (!inquiries_[i].is_secondary && least_left(i) > kNearlyGone) try_together(i);
     if (const Plan* harmful = best_with_side_effect()) extend(*harmful);
     // A plan that is refuted gives way to one that has not been extended yet.
     while (extend_best(false) || extend_best(true) || confirm_next() || extend_fragile()) continue;
+    if (plans_.spare_runs() > 0) name_spreading_setting(inquiries_.front(), plans_, reruns_);
     note_what_is_left();
     report_plans(plans_, inquiries_, reruns_, report_);
   }
@@ -89,14 +78,15 @@ class RemedySearch {
 
   // Such a plan can be the best one, but it does not end the search.
   bool is_costly(const Plan& plan) const {
-    return plan.has_capacity() || plan.is_fragile() ||
+    return plan.has_capacity() || plan.is_fragile() || plan.weakens_safeguard() ||
            trend_of(Cost::failed, plans_.original().outcome, plan.effect.outcome) == Trend::worse;
   }
 
   double least_left(std::size_t finding) const {
     double least = 1;
     for (const Plan& plan : plans_.all())
-      if (plans_.helps(plan) && !is_costly(plan)) least = std::min(least, plans_.share_left(plan, finding));
+      if (plans_.helps(plan) && !is_costly(plan) && !plan.has_guess())
+        least = std::min(least, plans_.share_left(plan, finding));
     return least;
   }
 
@@ -132,6 +122,14 @@ class RemedySearch {
       if (plans_.find({one}) == nullptr) wave.push_back({one});
     }
     return wave;
+  }
+
+  void try_other_settings() {
+    const Inquiry& inquiry = inquiries_.front();
+    const Evidence evidence(with_tested_causes(inquiry), reruns_.scenario(), *reruns_.result());
+    const std::size_t share = least_left(0) <= kNearlyGone ? kSettingShareIfCured : kSettingShareOtherwise;
+    search_settings(inquiry, path_candidates(reruns_.scenario(), evidence), plans_.spare_runs() / share, plans_,
+                    reruns_);
   }
 
   // The first plan that helps is confirmed at once, so that the user need not wait for the best.
@@ -202,7 +200,8 @@ class RemedySearch {
     const Plan* best = nullptr;
     double least = std::max(kNearlyGone, kReduced * least_left(0));
     for (const Plan& plan : plans_.all())
-      if (plan.changes.size() == 1 && does_harm_up_to(plan, 0) && plans_.share_left(plan, 0) < least) {
+      if (plan.changes.size() == 1 && !plan.has_guess() && !plan.weakens_safeguard() && does_harm_up_to(plan, 0) &&
+          plans_.share_left(plan, 0) < least) {
         least = plans_.share_left(plan, 0);
         best = &plan;
       }
@@ -211,7 +210,8 @@ class RemedySearch {
 
   bool extend_best(bool with_capacity) {
     const std::vector<const Plan*> ranked = plans_.ranked();
-    const auto best = std::ranges::find(ranked, with_capacity, &Plan::has_capacity);
+    const auto best = std::ranges::find_if(
+        ranked, [&](const Plan* plan) { return plan->has_capacity() == with_capacity && !plan->has_guess(); });
     // Capacity is worth more runs only where no pattern is enough.
     if (with_capacity && least_left(0) <= kNearlyGone) return false;
     if (best == ranked.end() || !extended_.insert(*best).second) return false;

@@ -38,6 +38,12 @@ std::string longest_wait_text(const Effect& effect) {
   return short_figure(MetricUnit::duration, static_cast<double>(effect.outcome.longest_wait.nanoseconds()));
 }
 
+// That of the user's run, unless the gain shows only in a wait that outlasts that run.
+double amount_before(const Plan& plan, const Plans& plans, const Inquiry& inquiry, std::size_t position) {
+  const double whole = plans.original().findings[position].amount;
+  return plan.effect.findings[position].amount > kReduced * inquiry.amount ? whole : inquiry.amount;
+}
+
 // The requests and the data of the whole system come first. Other harms are told as their findings measure them.
 void add_figures(Remedy& remedy, const Plan& plan, const Plans& plans, const std::vector<Inquiry>& inquiries) {
   std::vector<std::string> figures;
@@ -53,15 +59,14 @@ void add_figures(Remedy& remedy, const Plan& plan, const Plans& plans, const std
         (cost > Cost::job_runs && !figures.empty() && (inquiry.is_secondary || *told.begin() <= Cost::job_runs)) ||
         !told.insert(cost).second)
       continue;
-    const double before = remedy.before[cost], after = remedy.after[cost];
+    const double before = remedy.before[cost], after = remedy.after[cost], now = plan.effect.findings[i].amount;
     if (cost == Cost::late && after > kNearlyGone * before && weight_of_waits(plans.original(), plan.effect) < 1)
       add(remedy.after.longest_wait.seconds() / remedy.before.longest_wait.seconds(),
           fmt::format("longest wait {} → {}", longest_wait_text(plans.original()), longest_wait_text(plan.effect)));
     else if (after < before && (cost == Cost::damaged || counts_requests(cost)))
       add(after / before, cost_change_text(cost, remedy.before, remedy.after));
     else
-      add(plans.share_left(plan, i),
-          change_text(inquiry, plans.original().findings[i].amount, plan.effect.findings[i].amount));
+      add(plans.share_left(plan, i), change_text(inquiry, amount_before(plan, plans, inquiry, i), now));
   }
   // Every other cost of the user's run follows, unless it has grown and so belongs to the price.
   for (const Cost cost : remedy.before.costs())
@@ -162,9 +167,9 @@ std::vector<std::string> price_in_relatives(const Plan& plan, const Plans& plans
     const bool is_witness = standing.holding == Holding::worsens && &one == &plan.meetings[standing.witness];
     if (is_witness || one.kind == Meeting::Kind::aimed) continue;
     // A cost that replaces a more severe one is the remedy's way of working, and needs no second mention.
-    const bool replaces_harm = is_better(one.decision);
+    const bool is_news = one.kind > Meeting::Kind::chance && !is_better(one.decision);
     for (const auto& [cost, trend] : compare(one.before.outcome, one.after.outcome))
-      if (trend == Trend::worse && (told.insert(cost).second || !replaces_harm)) {
+      if (trend == Trend::worse && burden(cost, one.after.outcome) > burden(cost, one.before.outcome) && (told.insert(cost).second || is_news)) {
         texts.push_back(fmt::format("{}, {}", one.text, cost_text(one.after.outcome, cost)));
         if (one.before.outcome[cost] > 0) texts.back() += " instead of " + cost_figure(one.before.outcome, cost);
         break;
@@ -205,7 +210,7 @@ Remedy remedy_of(const Plan& plan, const Plans& plans, const std::vector<Inquiry
   remedy.seeds = confirmation.seeds;
   remedy.overrides = overrides_of(plan.changes);
   remedy.option = option_of(remedy.overrides);
-  remedy.before = plans.original().outcome;
+  remedy.before = plan.shown_by.overrides == remedy.overrides ? reruns.outcome({}) : plans.original().outcome;
   remedy.after = plan.effect.outcome;
   add_figures(remedy, plan, plans, inquiries);
   add_holding(remedy, plan);
@@ -247,7 +252,7 @@ std::vector<std::string> runners_up(const Plans& plans) {
   std::vector<std::string> texts, helpful;
   for (const Plan* plan : others) {
     const std::string name = name_of(plan->changes);
-    if (chosen.empty() || plan->changes.size() > 1 || !names.insert(name).second) continue;
+    if (chosen.empty() || plan->lead != chosen.front()->lead || plan->changes.size() > 1 || !names.insert(name).second) continue;
     if (plan->is_fragile())
       texts.push_back(fmt::format("{}: {}", name, holding_text(plan->meetings, plan->cost)));
     else
@@ -266,10 +271,9 @@ void report_plans(const Plans& plans, const std::vector<Inquiry>& inquiries, con
     const Remedy& remedy = report.remedies.emplace_back(remedy_of(*plan, plans, inquiries, reruns));
     for (std::size_t i = 0; i < inquiries.size(); ++i) {
       if (plans.share_left(*plan, i) > kReduced) continue;
-      // Only the run without load shows the gain in a wait that outlasts the user's run.
       Inquiry inquiry = inquiries[i];
-      const bool is_later = plan->effect.findings[i].amount > amount_in(inquiry, reruns.result({remedy.overrides}));
-      if (is_later) inquiry.amount = plans.original().findings[i].amount;
+      inquiry.amount = amount_before(*plan, plans, inquiry, i);
+      const bool is_later = inquiry.amount != inquiries[i].amount;
       Line line = rerun_line(Line::Type::helps, detail_of(plan->changes), inquiry,
                              is_later ? plan->shown_by.overrides : remedy.overrides, reruns);
       line.adds = measured_price(*plan, plans, reruns);

@@ -1,12 +1,17 @@
-// Candidates that change one setting to a safer value, which the setting declares (core/setting_effects.h).
+// Candidates that change one setting: to a safer value that it declares (core/setting_effects.h), or to any other.
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include <fmt/ranges.h>
 
 #include "analysis/explain/candidates.h"
+#include "analysis/moves/catalogue.h"
+#include "analysis/moves/design_settings.h"
+#include "analysis/moves/spelling.h"
 #include "core/value_words.h"
 #include "patterns/presets.h"
+#include "scenario/language/settings.h"
 #include "text/ascii.h"
 #include "text/quoted.h"
 #include "text/words.h"
@@ -22,6 +27,7 @@ struct Scope {
   std::string path, place;
   std::string target = {};  // of a call
 
+  bool is_own() const { return group != nullptr && target.empty(); }
   std::string value(std::string_view key) const {
     if (values.has(key)) return std::string(values.text(key));
     return "none";
@@ -101,42 +107,123 @@ std::string change_name(const Parameter& setting, const std::string& now, const 
   return fmt::format("{}: {}", key, value);
 }
 
-void add_values(const Scope& scope, const Parameter& setting, const std::string& source, std::vector<Candidate>& all) {
-  if (setting.effects.bears_on == 0) return;
-  const bool is_own = scope.group != nullptr && scope.target.empty();
-  if (is_own && !setting_has_effect(*scope.group, setting.path)) return;
-  const bool is_section = setting.type == ParameterType::section;
+bool is_in_use(const Scope& scope, const Parameter& setting) {
+  if (scope.is_own() && !setting_has_effect(*scope.group, setting.path)) return false;
   const Parameter* outer = scope.values.declared().find(setting.path.substr(0, setting.path.find('.')));
-  if (!is_section && outer != nullptr && outer->type == ParameterType::section && !scope.values.has(outer->path))
-    return;
-  if (setting.path.starts_with("deployment.") && scope.values.is_left_out(setting.path)) return;
+  if (setting.type != ParameterType::section && outer != nullptr && outer->type == ParameterType::section &&
+      !scope.values.has(outer->path))
+    return false;
+  return !setting.path.starts_with("deployment.") || !scope.values.is_left_out(setting.path);
+}
+
+Candidate change_to(const std::string& value, const Scope& scope, const Parameter& setting, const std::string& source) {
+  const bool is_own = scope.is_own(), is_section = setting.type == ParameterType::section;
+  const bool is_defect = value == "0%" && setting.effects.safer == value;
   const std::string now = scope.value(setting.path), path = written_path(scope, setting, source),
                     key = is_own ? path.substr(scope.path.size() + 1) : std::string(setting.path);
+  const std::string change = value == "none" ? fmt::format("no {}", setting.path)
+                             : is_defect     ? fmt::format("{} {}", key, now)
+                             : is_section    ? fmt::format("{} {}", setting.path, value)
+                                             : fmt::format("{} {} (now {})", key, value, now);
+  Candidate one{{{{path, value}}, fmt::format("{} {}", change, scope.place)}};
+  one.name = change_name(setting, now, value);
+  one.group = scope.group != nullptr ? scope.group->name : "";
+  one.target = scope.target;
+  // Work that takes less time needs a faster machine.
+  if (setting.type == ParameterType::distribution) one.type = moves::Move::Type::capacity;
+  if (setting.path == "cold_start") {
+    one.type = moves::Move::Type::capacity;
+    one.drawback = "the application must warm up before it takes requests";
+  }
+  if (setting.path == "timeout" && one.name.starts_with("Longer")) one.drawback = "callers wait longer for a failure";
+  one.bears_on = setting.effects.bears_on;
+  one.replaces = fmt::format("{}: {}", setting.path, now);
+  one.is_adjustment = is_own && (read_integer(now) || read_duration(now));
+  one.is_chosen = is_own && now != "none" && now != setting.default_text;
+  one.is_defect = is_defect;
+  if (now != setting.default_text) one.source = Candidate::Source::written;
+  // Every design lacks most mechanisms, and any timer or limit is too low for some fault. Neither is a cause.
+  if (now != "none" && direction_of(setting, now, value) != OtherValue::Direction::up)
+    one.as_cause = fmt::format("{} {}", is_section ? key : fmt::format("{} {}", key, now), scope.place);
+  return one;
+}
+
+void add_safer_values(const Scope& scope, const Parameter& setting, const std::string& source,
+                      std::vector<Candidate>& all) {
+  if (setting.effects.bears_on == 0 || !is_in_use(scope, setting)) return;
   for (const std::string_view safer : parts_between(setting.effects.safer, "|")) {
     const std::string value = resolved(std::string(safer), scope);
     // A section that the user has configured is not replaced.
-    if (value.empty() || (is_section ? scope.values.has(setting.path) != (value == "none") : value == now)) continue;
-    const std::string change = value == "none" ? fmt::format("no {}", setting.path)
-                               : value == "0%" ? fmt::format("{} {}", key, now)
-                               : is_section    ? fmt::format("{} {}", setting.path, value)
-                                               : fmt::format("{} {} (now {})", key, value, now);
-    Candidate& one = all.emplace_back(Candidate{{{{path, value}}, fmt::format("{} {}", change, scope.place)}});
-    one.name = change_name(setting, now, value);
-    one.group = scope.group != nullptr ? scope.group->name : "";
-    one.target = scope.target;
-    // Work that takes less time needs a faster machine.
-    if (setting.type == ParameterType::distribution) one.type = moves::Move::Type::capacity;
-    if (setting.path == "cold_start") {
-      one.type = moves::Move::Type::capacity;
-      one.drawback = "the application must warm up before it takes requests";
-    }
-    if (setting.path == "timeout" && one.name.starts_with("Longer")) one.drawback = "callers wait longer for a failure";
-    one.bears_on = setting.effects.bears_on;
-    one.replaces = fmt::format("{}: {}", setting.path, now);
-    one.is_adjustment = is_own && (read_integer(now) || read_duration(now));
-    one.is_chosen = is_own && now != "none" && now != setting.default_text;
-    one.is_defect = value == "0%";
+    const bool is_made = setting.type == ParameterType::section ? scope.values.has(setting.path) != (value == "none")
+                                                                : value == scope.value(setting.path);
+    if (!value.empty() && !is_made) all.push_back(change_to(value, scope, setting, source));
   }
+}
+
+// The setting bears on the data, and the change leads neither to nor towards a value that it declares as safer.
+bool weakens_safeguard(const Scope& scope, const Parameter& setting, const std::string& value) {
+  const std::string now = scope.value(setting.path);
+  const auto direction = direction_of(setting, now, value);
+  const auto is_approached = [&](std::string_view declared) {
+    const std::string safer = resolved(std::string(declared), scope);
+    return safer == value ||
+           (direction != OtherValue::Direction::other && direction == direction_of(setting, now, safer));
+  };
+  return (setting.effects.bears_on & harms::kViolation) != 0 &&
+         std::ranges::none_of(parts_between(setting.effects.safer, "|"), is_approached);
+}
+
+// Gives the setting's words to each alternative that changes only it.
+void describe_alternatives(const Scope& scope, const Parameter& setting, const std::string& source,
+                           std::vector<Candidate>& alternatives) {
+  const std::string path = fmt::format("{}.{}", scope.path, setting.path);
+  for (Candidate& one : alternatives) {
+    const auto change = std::ranges::find(one.overrides, path, &Overrides::value_type::first);
+    if (change == one.overrides.end()) continue;
+    const bool weakens = one.weakens_safeguard || weakens_safeguard(scope, setting, change->second);
+    if (one.overrides.size() == 1) {
+      const Candidate offered = std::exchange(one, change_to(change->second, scope, setting, source));
+      one.source = offered.source;
+      if (offered.source == Candidate::Source::variant && !offered.name.empty()) one.name = offered.name;
+      if (scope.value(setting.path) == "none")
+        one.as_cause = fmt::format("the lack of {} {}", setting.path, scope.place);
+    }
+    one.weakens_safeguard = weakens;
+  }
+}
+
+void add_other_values(const Scope& scope, const Parameter& setting, const Scenario& scenario, const YamlNode& root,
+                      std::vector<Candidate>& all) {
+  if (!is_in_use(scope, setting) || scope.values.is_left_out(setting.path)) return;
+  for (const auto& [value, direction] : other_values(setting, scope.value(setting.path))) {
+    Candidate one = change_to(value, scope, setting, scenario.source);
+    if (!moves::changes_design(system_of(scope.group->values), fmt::format("{}.{}", scope.path, setting.path), value) ||
+        !moves::respell(root, one.overrides))
+      continue;
+    const auto& [path, text] = one.overrides.front();
+    const YamlNode* written = node_at_keys(root, spell_path(root, path).file_keys);
+    if (written == nullptr && moves::is_fixed_by_product(root, path)) continue;
+    // A product can have a setting of its own, from which this one is computed.
+    if (written != nullptr && text != value) {
+      const std::string key = path.substr(path.rfind('.') + 1);
+      one.detail = fmt::format("{} {} (now {}) {}", key, text, written->text, scope.place);
+      one.as_cause = fmt::format("{} {} {}", key, written->text, scope.place);
+    }
+    one.source = written != nullptr ? Candidate::Source::written : Candidate::Source::declaration;
+    one.direction = direction;
+    one.weakens_safeguard = weakens_safeguard(scope, setting, value);
+    all.push_back(std::move(one));
+  }
+}
+
+// Those of the group itself, and of each of its calls.
+std::vector<Scope> scopes_of(const GroupSpec& group) {
+  std::vector<Scope> scopes{own_scope(group)};
+  for (const Link& link : group.links)
+    if (link.call != nullptr)
+      scopes.push_back({link.call->policies, &group, fmt::format("system.{}.calls.{}", group.name, link.to->name),
+                        fmt::format("on {} → {}", group.name, link.to->name), link.to->name});
+  return scopes;
 }
 
 // The error rates of a group's handlers are one defect.
@@ -159,19 +246,50 @@ void add_handler_errors(const GroupSpec& group, std::vector<Candidate>& all) {
 std::vector<Candidate> setting_candidates(const Scenario& scenario) {
   std::vector<Candidate> all;
   const auto add = [&](const Scope& scope) {
-    for (const Parameter& setting : scope.values.declared()) add_values(scope, setting, scenario.source, all);
+    for (const Parameter& setting : scope.values.declared()) add_safer_values(scope, setting, scenario.source, all);
   };
   for (const Group& member : scenario.groups) {
     const GroupSpec& group = spec_of(member.values);
-    add(own_scope(group));
-    add_handler_errors(group, all);
-    for (const Link& link : group.links)
-      if (link.call != nullptr)
-        add({link.call->policies, &group, fmt::format("system.{}.calls.{}", group.name, link.to->name),
-             fmt::format("on {} → {}", group.name, link.to->name), link.to->name});
+    for (const Scope& scope : scopes_of(group)) {
+      add(scope);
+      if (scope.is_own()) add_handler_errors(group, all);
+    }
   }
   for (const Fault& fault : scenario.faults)
     add({fault.options, nullptr, "faults." + fault.id, fmt::format("in the {}", fault.verb->name.text())});
+  return all;
+}
+
+std::vector<Candidate> path_candidates(const Scenario& scenario, const Evidence& evidence) {
+  const SystemGraph& system = system_of(scenario.groups.front().values);
+  const YamlNode root = moves::tree_of(scenario);
+  std::vector<Candidate> all = alternatives_of(scenario), others;
+  std::erase_if(all, [&](const Candidate& one) {
+    return !std::ranges::all_of(one.overrides,
+                                [&](const auto& set) { return moves::changes_design(system, set.first, set.second); });
+  });
+  const auto nearness = [&](const std::string& group, const std::string& target) {
+    return evidence.nearness(*system.find(group), system.find(target));
+  };
+  for (const GroupSpec& group : system.groups())
+    for (const Scope& scope : scopes_of(group)) {
+      const bool is_on_path =
+          evidence.concerns(group) && nearness(group.name, scope.target) != Evidence::Nearness::elsewhere;
+      for (const Parameter& setting : scope.values.declared()) {
+        describe_alternatives(scope, setting, scenario.source, all);
+        if (is_on_path) add_other_values(scope, setting, scenario, root, others);
+      }
+    }
+
+  std::ranges::stable_sort(others, {}, [&](const Candidate& one) {
+    return std::tuple(one.source, one.weakens_safeguard, one.direction, nearness(one.group, one.target));
+  });
+  for (Candidate& one : others)
+    if (std::ranges::count(all, one.overrides, &Candidate::overrides) == 0) all.push_back(std::move(one));
+  for (Candidate& one : all) {
+    one.is_guess = one.source != Candidate::Source::variant;
+    if (one.name.empty()) one.name = capitalised(one.detail);
+  }
   return all;
 }
 

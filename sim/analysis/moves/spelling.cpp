@@ -25,20 +25,33 @@ std::string formula_input(const Preset& preset, const PresetValue& value, std::s
     ProductValues product(preset.parameters());
     product.given.insert(name);
     if (!product.set(name, input)) continue;
+    const auto refuses = [&](const Objection& one) { return !one.text.empty() && one.settings == name; };
+    if (preset.objections != nullptr && std::ranges::any_of(preset.objections(product), refuses)) continue;
     const std::string output = value.formula(product);
     if (wanted == (output.empty() ? preset.target(value.path).default_text : output)) return input;
   }
   return {};
 }
 
+using PathKeys = std::vector<std::string_view>;
+
+const YamlNode* group_at(const YamlNode& root, const PathKeys& keys) {
+  return keys.size() > 2 ? node_at_keys(root, {std::string(keys[0]), std::string(keys[1])}) : nullptr;
+}
+
+bool names_policy(const PathKeys& keys) { return keys.size() > 4 && keys[2] == "calls"; }
+
+std::string path_in_preset(const PathKeys& keys) {
+  const bool is_policy = names_policy(keys);
+  return fmt::format("{}{}", is_policy ? kCallPath : "", fmt::join(std::span(keys).subspan(is_policy ? 4 : 2), "."));
+}
+
 bool use_product_name(const YamlNode& root, std::string& path, std::string& text) {
-  const std::vector<std::string_view> keys = parts_between(path, ".");
-  const YamlNode* group = keys.size() > 2 ? node_at_keys(root, {std::string(keys[0]), std::string(keys[1])}) : nullptr;
+  const PathKeys keys = parts_between(path, ".");
+  const YamlNode* group = group_at(root, keys);
   const Preset* preset = group != nullptr ? preset_named(*group) : nullptr;
   if (preset == nullptr) return true;
-  const bool is_policy = keys.size() > 4 && keys[2] == "calls";
-  const std::string own =
-      fmt::format("{}{}", is_policy ? kCallPath : "", fmt::join(std::span(keys).subspan(is_policy ? 4 : 2), "."));
+  const std::string own = path_in_preset(keys);
   for (const ProductSetting& setting : preset->settings) {
     const auto formula = std::ranges::find_if(preset->values, [&](const PresetValue& value) {
       return value.formula != nullptr && value.path == own &&
@@ -46,7 +59,7 @@ bool use_product_name(const YamlNode& root, std::string& path, std::string& text
     });
     if (setting.name.empty() || (setting.path != own && formula == preset->values.end())) continue;
     // A product's setting may also stand in the call, where no path names it.
-    if (is_policy && call_policies.find(setting.name) == nullptr &&
+    if (names_policy(keys) && call_policies.find(setting.name) == nullptr &&
         node_at_keys(*group, {"calls", std::string(keys[3]), std::string(setting.name)}) != nullptr)
       return false;
     if (group->find(setting.name) == nullptr) continue;
@@ -92,6 +105,15 @@ bool is_structural(const Overrides::value_type& change) {
 }
 
 }  // namespace
+
+bool is_fixed_by_product(const YamlNode& root, std::string_view path) {
+  const PathKeys keys = parts_between(path, ".");
+  const YamlNode* group = group_at(root, keys);
+  const Preset* preset = group != nullptr ? preset_named(*group) : nullptr;
+  return preset != nullptr && std::ranges::any_of(preset->values, [&](const PresetValue& value) {
+           return value.path == path_in_preset(keys) && (value.formula == nullptr || value.text.empty());
+         });
+}
 
 bool respell(const YamlNode& root, Overrides& overrides) {
   const bool keeps_calls = std::ranges::none_of(overrides, is_structural);

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "analysis/explain/limits.h"
+#include "core/value_text.h"
 #include "experiment/report/svg.h"
 #include "run/text_table.h"
 #include "text/words.h"
@@ -35,6 +36,8 @@ std::vector<std::string> cell_lines(const LimitMap::Cell& cell) {
   std::vector<std::string> lines = explain::cost_labels(cell);
   if (lines.empty()) return {std::string(look_of(cell).mark)};
   lines.front().insert(0, fmt::format("{} ", look_of(cell).mark));
+  // Such a harm grows with the run, and the runs differ in length.
+  if (cell.state == LimitMap::Cell::State::never_recovers) lines.push_back("by " + exact_text(cell.outcome.length));
   return lines;
 }
 
@@ -53,7 +56,7 @@ std::string legend_text(const Limits& limits) {
         is_used |= std::ranges::any_of(row, [&](const LimitMap::Cell& cell) { return &look_of(cell) == &look; });
     if (is_used) entries.push_back(fmt::format("{} {}", look.mark, look.meaning));
   }
-  return fmt::to_string(fmt::join(entries, "   "));
+  return fmt::to_string(fmt::join(entries, "; "));
 }
 
 std::string axes_text(const Limits& limits) {
@@ -181,7 +184,7 @@ std::string limits_svg(const explain::Report& report, const std::string& command
   picture.add_paragraph(limits.headline, kBold);
   picture.add_paragraph(axes_text(limits) + (limits.fault.empty() ? "" : " The scenario's own run has a frame."), "",
                         svg::kQuiet);
-  picture.add_paragraph(legend_text(limits), R"(xml:space="preserve")", svg::kQuiet);
+  picture.add_paragraph(legend_text(limits), "", svg::kQuiet);
   for (std::size_t i = 0; i < limits.maps.size(); ++i) {
     picture.add_space();
     picture.add_paragraph(map_title(limits, i), kBold);

@@ -6,6 +6,10 @@
 #include <fmt/format.h>
 
 #include "analysis/moves/instances.h"
+#include "core/value_text.h"
+#include "faults/fault.h"
+#include "patterns/size_limits.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
 #include "services/deployment/autoscale_settings.h"
 #include "services/deployment/deployment_settings.h"
@@ -77,20 +81,53 @@ std::string autoscale_target(const Site& site) {
   const GroupSpec& group = site.group;
   if (effect_of(*group.kind) == ConsumerRole::Effect::calls && !group.values.has("election"))
     return fmt::format("lag: {}", rounded_up(figures_at(site, group).rate / static_cast<double>(group.count())));
-  if (deployment::resource_spec(group.values).cpu_request > 0) return "cpu: 50%";
+  if (deployment::is_supervised(group.values) && deployment::resource_spec(group.values).cpu_request > 0)
+    return "cpu: 50%";
   return has_worker_limit(group) ? "workers: 50%" : "";
+}
+
+// Whether the group would get spare nodes with a `deployment`. Sidecars and positional callers fix its size.
+bool could_grow(const GroupSpec& group) {
+  const auto fixes_size = [&](const GroupSpec& other) {
+    return other.beside == group.name || std::ranges::any_of(other.links, [&](const Link& link) {
+             if (link.call == nullptr || (link.to != &group && link.from != &group)) return false;
+             const std::string_view balance = link.call->policies.form("balance").name;
+             return balance == "own" ||
+                    (link.to == &group && (balance == "leader" || other.kind->make_host != nullptr));
+           });
+  };
+  return group.values.declared().find("deployment") != nullptr && has_interchangeable_instances(group) &&
+         std::ranges::none_of(system_of(group.values).groups(), fixes_size);
+}
+
+// The first decision comes after 15 s, and the start takes 10 s. A supervisor would also change a rolling restart.
+bool suits_new_autoscaler(const YamlNode& root) {
+  const auto restarts = [](const YamlNode* fault) { return fault->find(kRollingRestartVerb.text()) != nullptr; };
+  return read_duration(text_at(root, "run_for")).value_or(Duration()) > Duration::seconds(25) &&
+         std::ranges::none_of(items_at(root, "faults"), restarts);
 }
 
 std::vector<Change> autoscale_changes(const Site& site) {
   const GroupSpec& group = site.group;
-  if (!deployment::is_supervised(group.values) || group.spares == 0 || group.values.has("deployment.autoscale") ||
-      node_at_keys(site.root, {"system", group.name, "beside"}) != nullptr)
+  const bool is_supervised = deployment::is_supervised(group.values);
+  if (!(is_supervised ? group.spares > 0 : could_grow(group) && suits_new_autoscaler(site.root)) ||
+      group.values.has("deployment.autoscale") || node_at_keys(site.root, {"system", group.name, "beside"}) != nullptr)
     return {};
   const std::string target = autoscale_target(site);
-  if (target.empty()) return {};
+  if (target.empty() ||
+      !read_parameter(*group.values.declared().find("deployment.autoscale.max"), std::to_string(4 * group.count())))
+    return {};
   Draft draft(site);
-  draft.set(group, "deployment.autoscale",
-            fmt::format("{{ min: {}, max: {}, {} }}", group.count(), 4 * group.count(), target));
+  const std::string autoscale = fmt::format("{{ min: {}, max: {}, {} }}", group.count(), 4 * group.count(), target);
+  if (is_supervised) {
+    draft.set(group, "deployment.autoscale", autoscale);
+  } else {
+    // The scenario does not say how long a start takes, and an instant one would flatter the autoscaler.
+    draft.set(group, "deployment",
+              fmt::format("{{ start_time: 10s, pre_stop: 2s, readiness_probe: {{ period: 1s{} }}, autoscale: {} }}",
+                          group.kind->server ? ", queued: false" : "", autoscale));
+    draft.mention("a deployment that assumes a start time of 10 s");
+  }
   return draft.offer(
       fmt::format("an autoscaler for {} to {} instances ({})", group.count(), 4 * group.count(), target));
 }
@@ -180,7 +217,7 @@ std::vector<Move> resource_moves() {
            .type = Move::Type::capacity,
            .place = Move::Place::group,
            .signs = {overloaded, behind},
-           .needs = "a `deployment` of interchangeable instances without one",
+           .needs = "a group of interchangeable instances without one, and a run of over 25 s",
            .drawback = "new instances come late, and pass more load on",
            .lesson = "deployment/late-autoscaler",
            .changes = autoscale_changes},
