@@ -28,12 +28,17 @@ struct SettingEffects {
   // is set. {0} is the value, {1} the called group, and a short form omits the [end in brackets]. A phrase describes
   // the mechanism. It must not promise an outcome, because no run checks it.
   std::string_view does = {};
+  // `VALUE: clause` for a safer value that gives up a guarantee in return. A remedy's price has the clause.
+  std::string_view gives_up = {};
 };
 
 inline constexpr SettingEffects kNoEffects;
 constexpr SettingEffects described_as(std::string_view does) { return {.does = does}; }
 constexpr SettingEffects against(unsigned bears_on, std::string_view safer, std::string_view does = {}) {
   return {bears_on, safer, does};
+}
+constexpr SettingEffects trade_off(unsigned bears_on, std::string_view safer, std::string_view gives_up) {
+  return {bears_on, safer, {}, gives_up};
 }
 
 }  // namespace orrery

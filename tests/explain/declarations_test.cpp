@@ -40,6 +40,7 @@ void check_effects(const Parameters& settings) {
     for (const std::string_view entry : parts_between(setting.effects.does, "|"))
       if (const auto parts = parts_between(entry, ": "); parts.size() > 1 && setting.forms == nullptr)
         CHECK(is_valid(parts[0]));
+    if (!setting.effects.gives_up.empty()) CHECK(is_valid(parts_between(setting.effects.gives_up, ": ")[0]));
   }
 }
 

@@ -87,6 +87,19 @@ class Family(Judged):
         self.assertAlmostEqual(run["measures"][0]["value"], note["amount"], delta=0.02 * note["amount"])
 
     @suite.slow
+    def test_requests_that_only_queue_until_the_end_are_not_served(self):
+        # With retries and a longer timeout, no request of this overload has failed yet when the run ends.
+        remedies = self.json("explain", self.write("load.yaml", """orrery: 1
+title: An overload
+run_for: 4s
+system:
+  user: { kind: client, arrivals: constant rate=40/s, calls: { api: { timeout: 100ms } } }
+  api: { kind: service, count: 2, service_time: 70ms }
+"""))["remedies"]
+        self.assertEqual(remedies[0]["option"], "--set system.api.count=4")
+        self.assertNotIn("retry", [move for one in remedies if one["left"] < 0.1 for move in one["moves"]])
+
+    @suite.slow
     def test_a_shorter_flush_only_narrows_the_window(self):
         report = self.json("explain", self.write("flush.yaml", """orrery: 1
 title: A single replica loses unflushed messages
@@ -112,9 +125,41 @@ variants: [{ id: rare }, { id: often, title: Frequent flushes, set: { system.bus
 
     @suite.slow
     def test_the_price_names_a_guarantee_and_the_length_of_the_waits(self):
-        first = self.json("explain", CASES / "quorum.yaml")["remedies"][0]
-        self.assertRegex(first["option"], "(reads|writes)=1")
-        self.assertRegex(first["price"], r"late, and took up to [\d.]+ s.*gives up the guarantee quorum-reads")
+        prices = [one["price"] for one in self.json("explain", CASES / "quorum.yaml")["remedies"]]
+        self.assertRegex(prices[0], r"late, and took up to [\d.]+ s")
+        variants = "variants: [{ id: two }, { id: one, set: { system.store.reads: 1, system.store.writes: 1 } }]\n"
+        file = self.write("one.yaml", (CASES / "quorum.yaml").read_text() + variants)
+        one = next(one for one in self.json("explain", file)["remedies"] if "writes=1" in one["option"])
+        self.assertIn("gives up the guarantee quorum-reads", one["price"])
+        self.assertIn("an acknowledged write can rest on one replica", one["price"])
+
+    @suite.slow
+    def test_a_remedy_that_can_lose_data_says_so(self):
+        remedies = self.json("explain", self.write("standbys.yaml", """orrery: 1
+title: Every commit waits for both standbys
+run_for: 10s
+system:
+  user: { kind: client, arrivals: constant rate=30/s, mix: { put: 100% }, calls: { db: { timeout: 2s, balance: leader } } }
+  db: { kind: database, count: 3, commit: synchronous, synchronous_standbys: 2 }
+faults: [{ at: 2s, crash: db-3, for: 5s }]
+"""))["remedies"]
+        prices = {one["overrides"][0]["path"]: one["price"] for one in remedies}
+        self.assertIn("on only one standby", prices["system.db.synchronous_standbys"])
+        self.assertIn("falls back to asynchronous commit, which can lose data", prices["system.db.synchronous_timeout"])
+
+    @suite.slow
+    def test_replicas_of_shards_bring_their_nodes(self):
+        first = self.json("explain", self.write("shards.yaml", """orrery: 1
+title: Shards without replicas
+run_for: 15s
+system:
+  user: { kind: client, arrivals: constant rate=40/s, mix: { get: 100% }, calls: { router: { timeout: 1s } } }
+  router: { kind: shard-router, calls: { db: { timeout: 300ms } } }
+  directory: { kind: shard-directory, shards: db }
+  db: { kind: shard, count: 3, hand_over: redis, node_timeout: 1s }
+faults: [{ at: 2s, crash: db-1, for: 10s }]
+"""))["remedies"][0]
+        self.assertIn("--set system.db.replication_factor=2 --set system.db.count=6", first["option"])
 
     @suite.slow
     def test_the_price_counts_what_is_set_aside(self):

@@ -15,6 +15,7 @@ Meeting meeting(Meeting::Kind kind, double before, double after, Cost cost = Cos
     return effect;
   };
   Meeting one{kind, "there", costing(before), costing(before), costing(after), before, before, after};
+  one.seed = kind == chance ? 2 : 1;
   one.decision = decision_between(one.before, one.after);
   return one;
 }
@@ -50,6 +51,7 @@ TEST_CASE("any damage at another moment refutes a cure of a race") {
   const Cost cost = Cost::damaged;
   CHECK(holding_of({meeting(scripted, 400, 0, cost), meeting(aimed, 400, 1, cost)}, cost) == Holding::narrows);
   CHECK(holding_of({meeting(scripted, 400, 0, cost), meeting(aimed, 400, 0, cost)}, cost) == Holding::cures);
+  CHECK(holding_of({meeting(scripted, 400, 0, cost), meeting(stronger, 900, 9, cost)}, cost) == Holding::outlasts);
   CHECK(holding_of({meeting(scripted, 400, 1, cost)}, cost) == Holding::reduces);
 }
 

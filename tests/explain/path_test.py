@@ -65,7 +65,7 @@ class HarmsPath(ProgramTest):
         one, three = (self.json("explain", self.write("storm.yaml", STORM), "--jobs", jobs) for jobs in "13")
         self.assertEqual(one, three)
         self.assertRegex(causes(one)[1]["text"], "^retry.* on proxy → backend spread it")
-        self.assertIn("Retry budget", str([one["findings"][0]["lines"], one["remedies"]]))
+        self.assertIn("Retry budget", str([one["runners_up"], one["remedies"]]))
 
     @suite.slow
     def test_less_load_and_a_milder_fault_are_no_remedies(self):

@@ -7,6 +7,8 @@
 namespace orrery::trials {
 namespace {
 
+using namespace literals;
+
 Scenario with_faults(const std::string& faults, const Overrides& overrides = {}) {
   const ScenarioText text{R"(orrery: 1
 title: Trials
@@ -25,7 +27,7 @@ faults: [)" + faults + "]\n",
 // The options must also load.
 std::string options_for(const std::string& faults, const Relative& relative) {
   const Scenario scenario = with_faults(faults);
-  const Setup setup = setup_of(relative, scenario, 1);
+  const Setup setup = setup_of(relative, scenario, scenario, 1);
   const Overrides all = followed_by(setup.overrides, length_overrides(scenario, setup.timing));
   with_faults(faults, all);
   return option_of(all);
@@ -43,6 +45,13 @@ TEST_CASE("a longer fault keeps the order of the faults and the aftermath") {
         "--set faults.a.for=8s --set faults.b.at=12s --set faults.b.for=2s --set run_for=64s");
 }
 
+TEST_CASE("faults that keep their starts can overlap") {
+  const std::string faults = "{ id: a, at: 10s, crash: api-1, for: 4s }, { id: b, at: 20s, crash: api-2, for: 1s }";
+  CHECK(script_of(with_faults(faults), 1).can_overlap);
+  CHECK(options_for(faults, {.length = 4, .overlaps = true}) ==
+        "--set faults.a.for=16s --set faults.b.for=4s --set run_for=65s");
+}
+
 TEST_CASE("a fault that a heal ends has a length too") {
   CHECK(options_for("{ at: 10s, pause: api }, { id: b, at: 12s, heal: api }", {.length = 4}) ==
         "--set faults.b.at=18s --set run_for=66s");
@@ -52,8 +61,15 @@ TEST_CASE("a fault that a heal ends has a length too") {
 
 TEST_CASE("another instance keeps the faults apart") {
   CHECK(options_for("{ id: a, at: 1s, crash: api-3 }, { id: b, at: 2s, partition: api-1 <-> api-2 }",
-                    {.hits_next_instance = true}) ==
-        "--set faults.a.crash=api-1 --set 'faults.b.partition=api-2 <-> api-3'");
+                    {.instance_offset = 1}) == "--set faults.a.crash=api-1 --set 'faults.b.partition=api-2 <-> api-3'");
+}
+
+TEST_CASE("a design with more instances loses the same ones, and the first is among them") {
+  const std::string fault = "{ id: a, at: 1s, crash: api-2 }";
+  const Scenario three = with_faults(fault), five = with_faults(fault, {{"system.api.count", "5"}});
+  CHECK(instance_offsets(five, five) == std::vector{1, 4});
+  CHECK(instance_offsets(five, three) == std::vector{1, 2});
+  CHECK(option_of(setup_of({.instance_offset = 2}, five, three, 1).overrides) == "--set faults.a.crash=api-1");
 }
 
 TEST_CASE("a relative can come later, meet more load, or be a slowdown") {
@@ -61,6 +77,7 @@ TEST_CASE("a relative can come later, meet more load, or be a slowdown") {
   CHECK(options_for(fault, {.shift = 5_s, .load = 2}) ==
         "--set system.user.arrivals.rate=60/s --set faults.a.at=15s --set run_for=65s");
   CHECK(options_for(fault, {.is_slowdown = true}) == "--set 'faults.a={ at: 10s, slow: api, factor: 5, for: 2s }'");
+  CHECK(options_for("{ id: a, at: 1s, slow: api, factor: 5 }", {.strength = 4}) == "--set faults.a.factor=20");
   CHECK(relative_text({.length = 4, .load = 2}, with_faults(fault), 1) == "with a kill of 8 s at 60/s");
 }
 
@@ -75,7 +92,7 @@ TEST_CASE("the load goes on until the system has recovered, or clearly will not"
     return prolonged(scenario, {10_s, 2_s, now}, outlook, records).value_or(Timing()).aftermath;
   };
   CHECK(aftermath(2_s, {}) == Duration());
-  CHECK(aftermath(0_s, {.has_harm = true}) == 2_s);
+  CHECK(aftermath(0_s, {.has_harm = true}) == 4_s);
   CHECK(aftermath(2_s, {.has_harm = true, .has_growing_queue = true}, 10'000'000) == 8_s);
   CHECK(aftermath(8_s, {.has_harm = true, .has_growing_queue = true}) == Duration());
   CHECK(aftermath(8_s, {.has_harm = true}) == 32_s);

@@ -137,8 +137,8 @@ TEST_CASE("a remedy is one step of the history, and is applied only to the text 
 }
 
 TEST_CASE("a remedy's card ignores a click that comes as it appears", "[slow]") {
-  RemedyCard card({"Bulkhead", "At most 6 calls", "7 → 0 failed", "rejections", {}}, RemedyCard::Role::best, false,
-                  nullptr);
+  RemedyCard card({"Bulkhead", "At most 6 calls", "7 → 0 failed", "rejections", {}, "It cures the harm."},
+                  RemedyCard::Role::best, false, nullptr);
   const QSignalSpy applied(&card, &RemedyCard::applyWanted);
   remedyButton(card, "Apply").click();
   CHECK(applied.isEmpty());

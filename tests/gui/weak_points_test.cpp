@@ -37,7 +37,7 @@ faults: [{ id: own, at: 4s, pause: api }]
   dialog.action()->trigger();
   REQUIRE(QTest::qWaitFor([&] { return !dialog.isBusy(); }, test::kPatienceMs));
   WeakPointMatrix& matrix = *dialog.findChild<WeakPointMatrix*>();
-  REQUIRE(matrix.rowCount() == 2);
+  REQUIRE(matrix.rowCount() == 3);
   CHECK(matrix.item(0, 0)->text().startsWith("! "));
   CHECK(matrix.item(1, 0)->text() == "ok");
 

@@ -75,6 +75,15 @@ class WeakPoints(ProgramTest):
             for title in "one api crashed", "zone a lost", "zone b lost":
                 self.assertEqual(cells[title]["surprise"], surprise, title)
 
+    def test_an_instance_that_returns_errors_passes_a_check_of_its_port(self) -> None:
+        for check, surprise in ("tcp", "redundancy_fails"), ("http", None):
+            cells = self.cells(f"""
+  user: {{ kind: client, arrivals: constant rate=100/s, calls: {{ edge: {{ timeout: 1s }} }} }}
+  edge: {{ kind: ambassador, health_check: {{ type: {check}, interval: 20ms }}, calls: {{ api: {{ timeout: 200ms }} }} }}
+  api: {{ kind: service, count: 3, service_time: 1ms }}
+""")
+            self.assertEqual(cells["api one failing"]["surprise"], surprise)
+
     def test_a_mild_overload_lasts_until_it_shows(self) -> None:
         cell = self.cells(service("workers: 1, service_time: 13ms", "timeout: 1s"))["load doubled"]
         self.assertEqual((cell["effect"], cell["surprise"]), ("failed", "overload"))

@@ -50,7 +50,8 @@ def need_of(system: dict, client: str, cell: dict) -> str:
         return "optional" if step else "none"
     if cell["fault"] in ("rollout", "bad_version"):
         return "redundant"
-    return "redundant" if cell["fault"] == "crashed" and system[cell["target"]]["count"] > 1 else "required"
+    return "redundant" if cell["fault"] in ("crashed", "failing") and system[cell["target"]]["count"] > 1 \
+        else "required"
 
 
 def failed_checks(system: dict, cell: dict, rows: list[tuple]) -> Iterator[str]:

@@ -14,7 +14,6 @@ struct Suggestion {
   Candidate candidate;
   Evidence::Nearness nearness;
   std::size_t behind;  // the groups behind its place, so that the innermost place comes first
-  bool is_diagnosed = false;
   int turn = 0;
 };
 
@@ -56,8 +55,9 @@ std::optional<Suggestion> suggested(const Candidate& one, const Evidence& eviden
   if (!evidence.concerns(*group) || !(is_sought || has_sign)) return std::nullopt;
   const Evidence::Nearness nearness = evidence.nearness(*group, target);
   const auto is_diagnosed = [&](moves::Sign sign) { return evidence.diagnoses(sign, end); };
-  return Suggestion{one, has_sign ? std::min(nearness, Evidence::Nearness::on_the_way) : nearness, end.reach.size(),
-                    has_sign && std::ranges::any_of(one.move->signs, is_diagnosed)};
+  Suggestion found{one, has_sign ? std::min(nearness, Evidence::Nearness::on_the_way) : nearness, end.reach.size()};
+  found.candidate.is_diagnosed = has_sign && std::ranges::any_of(one.move->signs, is_diagnosed);
+  return found;
 }
 
 // All callers of a group usually need the same change. And layers of one policy, such as retries, stand in for each
@@ -117,8 +117,8 @@ std::vector<Candidate> candidates_for(const RunFinding& finding, const Scenario&
     // Capacity that needs a new deployment rests on an assumed start time, so it comes last.
     const bool is_assumed =
         one.candidate.is_capacity() && one.candidate.overrides.front().first.ends_with(".deployment");
-    return std::tuple(is_assumed, !one.candidate.is_blamed_by(finding), !one.is_diagnosed, one.turn, !is_made_for_it,
-                      !one.candidate.is_chosen, one.candidate.move == nullptr);
+    return std::tuple(is_assumed, !one.candidate.is_blamed_by(finding), !one.candidate.is_diagnosed, one.turn,
+                      !is_made_for_it, !one.candidate.is_chosen, one.candidate.move == nullptr);
   });
   std::vector<Candidate> candidates;
   candidates.reserve(all.size());

@@ -23,9 +23,11 @@ struct Candidate : moves::Change {
   bool is_chosen = false;          // it changes a value that the user chose in place of a default
   bool is_defect = false;          // it sets a share of failures to 0%, and so tests a cause instead of a remedy
   std::string_view drawback = {};  // of a setting, if a run may not show it
+  std::string gives_up = {};       // the guarantee that a setting trades, as a clause; may be empty
   Source source = Source::declaration;
   OtherValue::Direction direction = OtherValue::Direction::other;
   std::string as_cause = {};       // "balance random on api → db"; empty if the present value can be no cause
+  bool is_diagnosed = false;       // the finding names the very mechanism that it changes
   bool is_guess = false;           // no declaration and no variant says that it helps against anything
   bool weakens_safeguard = false;  // of the data, which another fault can need; it can be a cause, but no remedy
 

@@ -47,9 +47,9 @@ struct Explained {
 enum class Holding : std::uint8_t {
   cures,
   reduces,
-  narrows,   // the harm is back at another moment or instance
+  narrows,   // the harm is back at another moment
   outlasts,  // the harm is back in a longer fault
-  worsens,   // a longer fault, or more load, does more harm than without it
+  worsens,   // a longer or stronger fault, or more load, does more harm than without it
 };
 inline constexpr std::string_view kHoldingNames[] = {"cures", "reduces", "narrows", "outlasts", "worsens"};
 

@@ -68,6 +68,8 @@ std::vector<Family::Member> Family::harder_members() const {
   if (has_load && script_.periods.empty()) members.push_back({Meeting::Kind::loaded, {.load = kHigherLoad}});
   if (has_load && !script_.periods.empty())
     members.push_back({Meeting::Kind::heavier, {.length = kLongerFault, .load = kHigherLoad}});
+  if (script_.can_overlap) members.push_back({Meeting::Kind::overlapping, {.length = kLongerFault, .overlaps = true}});
+  if (script_.has_slowdown) members.push_back({Meeting::Kind::stronger, {.strength = kLongerFault}});
   return members;
 }
 
@@ -76,10 +78,7 @@ std::vector<Family::Member> Family::harder_members() const {
 Family::Member Family::chance_member(std::uint64_t number) const {
   const Duration phase = script_.begin * static_cast<std::int64_t>(number * 37 % 100) / 1000;
   const Duration first_end = script_.begin + (script_.periods.empty() ? Duration() : script_.periods.front());
-  return {Meeting::Kind::chance,
-          {.seed_offset = number,
-           .shift = phase + (number == 2 ? first_end : Duration()),
-           .hits_next_instance = number == 3 && script_.names_instance}};
+  return {Meeting::Kind::chance, {.seed_offset = number, .shift = phase + (number == 2 ? first_end : Duration())}};
 }
 
 // The findings of a relative have other periods than the user's, so each harm is taken whole.
@@ -105,7 +104,7 @@ Meeting Family::meeting_of(const Member& member, const Trial& first, const Trial
   meeting.harm_before = harm_of(inquiry, lead, meeting.before, meeting.before);
   meeting.harm_after = harm_of(inquiry, lead, meeting.before, meeting.after);
   meeting.decision = decision_between(meeting.before, meeting.after);
-  meeting.recovers = !after.outlook.has_harm;
+  meeting.recovers = after.recovers();
   meeting.untreated = before.last.overrides;
   meeting.treated = after.last.overrides;
   meeting.seed = reruns_.seed() + member.relative.seed_offset;
@@ -164,14 +163,16 @@ void Family::meet_rest(const Overrides& design, std::size_t lead, std::vector<Me
 // At the first seeds, a remedy must do no harm even where there is none to remove.
 void Family::meet_by_chance(const Overrides& design, std::size_t lead, std::vector<Meeting>& meetings) {
   std::vector<Member> members{chance_member(1), chance_member(2)};
-  if (script_.names_instance) members.push_back(chance_member(3));
+  // A remedy can add instances, of which the user's fault may happen to hit one that does not matter.
+  for (const int offset : trials::instance_offsets(reruns_.load({design}).value(), reruns_.scenario()))
+    members.push_back({Meeting::Kind::chance, {.instance_offset = offset}});
   meet(design, lead, members, meetings);
   const Inquiry& inquiry = inquiries_.at(lead);
   const auto is_test = [&](const Meeting& one) {
-    return one.kind == Meeting::Kind::chance && has_harm(one, meetings, rank_of(inquiry.finding));
+    return one.seed != reruns_.seed() && has_harm(one, meetings, rank_of(inquiry.finding));
   };
-  for (std::uint64_t number = members.size() + 1;
-       number <= kSeedsMax && std::ranges::count_if(meetings, is_test) < kSeedsNeeded; ++number) {
+  for (std::uint64_t number = 3; number <= kSeedsMax && std::ranges::count_if(meetings, is_test) < kSeedsNeeded;
+       ++number) {
     const Member member = chance_member(number);
     Trial untreated{.relative = member.relative, .is_prolonged = false};
     carry_out({&untreated, 1}, reruns_);

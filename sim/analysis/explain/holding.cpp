@@ -25,9 +25,17 @@ bool is_cured(const Meeting& meeting, const Meeting& scripted, Cost cost) {
   return meeting.harm_after <= allowed;
 }
 
-// Less than half of the gain in the scripted fault remains.
+// Less than half of the gain in the scripted fault remains. A remedy that only softened that fault has not promised
+// more.
 bool has_lost_gain(const Meeting& meeting, const Meeting& scripted) {
-  return 1 - meeting.left() < (1 - scripted.left()) / 2 && meeting.left() > scripted.left();
+  const bool is_halved = 1 - meeting.left() < (1 - scripted.left()) / 2 && meeting.left() > scripted.left();
+  return is_halved && (scripted.left() <= kNearlyGone || meeting.left() > kReduced);
+}
+
+std::string_view harder_text(Meeting::Kind kind) {
+  return kind == Meeting::Kind::loaded     ? "a higher load"
+         : kind == Meeting::Kind::stronger ? "a stronger fault"
+                                           : "a longer fault";
 }
 
 std::string harm_in(const Meeting& meeting, Cost cost) {
@@ -66,8 +74,10 @@ Standing standing_of(std::span<const Meeting> meetings, Cost cost) {
     if (one.is_harder() && is_worse_up_to(one.decision, cost)) return Holding::worsens;
     if (one.kind == Meeting::Kind::longer && is_fragile(one)) return Holding::outlasts;
     if (!is_relative(one) || is_cured(one, scripted, cost)) return Holding::cures;
-    const bool is_race = cost == Cost::damaged && scripted.harm_after == 0;
-    return !one.is_harder() && (is_race || is_fragile(one)) ? Holding::narrows : Holding::reduces;
+    if (cost == Cost::damaged && scripted.harm_after == 0)
+      return one.is_harder() ? Holding::outlasts : Holding::narrows;
+    // Another instance can have another role, and so another weakness.
+    return one.seed != scripted.seed && is_fragile(one) ? Holding::narrows : Holding::reduces;
   };
   const auto worst = std::ranges::max_element(meetings, {}, [&](const Meeting& one) {
     return std::pair(holding_in(one), has_harm(one, meetings, cost) ? one.left() : 0);
@@ -87,8 +97,7 @@ std::string holding_text(std::span<const Meeting> meetings, Cost cost) {
       return fmt::format("It only outlasts this fault: {}, {}.", witness.text, harm_in(witness, cost));
     case Holding::worsens: {
       const Cost worse = witness.decision.value_or(CostChange{cost, Trend::worse}).cost;
-      return fmt::format("It makes {} worse: {}, {} (without it: {}).",
-                         witness.kind == Meeting::Kind::loaded ? "a higher load" : "a longer fault", witness.text,
+      return fmt::format("It makes {} worse: {}, {} (without it: {}).", harder_text(witness.kind), witness.text,
                          harm_in(witness, worse), cost_figure(witness.before.outcome, worse));
     }
   }

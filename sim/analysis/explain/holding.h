@@ -13,13 +13,15 @@ namespace orrery::explain {
 // A remedy in one relative of the fault, beside the design as it is.
 struct Meeting {
   enum class Kind : std::uint8_t {
-    scripted,  // the user's own fault
-    chance,    // another seed, with another moment or instance
-    aimed,     // a moment at which a write is at risk
-    longer,    // a longer fault
-    heavier,   // a longer fault and more load
-    loaded,    // more load, where no fault has an end
-    slowdown,  // another sort of fault, which only the price tells
+    scripted,     // the user's own fault
+    chance,       // another seed and moment, or another instance
+    aimed,        // a moment at which a write is at risk
+    stronger,     // a stronger slowdown
+    overlapping,  // several faults that last longer, each from its own start
+    longer,       // a longer fault
+    heavier,      // a longer fault and more load
+    loaded,       // more load, where no fault has an end
+    slowdown,     // another sort of fault, which only the price tells
   };
 
   Kind kind = Kind::scripted;
@@ -34,7 +36,7 @@ struct Meeting {
   std::uint64_t seed = 1;                  // of those runs
   std::string set_aside = {};              // the words of a finding on such work, if the remedy has more of it
 
-  bool is_harder() const { return kind >= Kind::longer && kind <= Kind::loaded; }
+  bool is_harder() const { return kind >= Kind::stronger && kind <= Kind::loaded; }
   double left() const { return harm_before > 0 ? harm_after / harm_before : 0; }
 };
 

@@ -43,7 +43,7 @@ std::vector<Limits::Level> length_levels(const trials::Script& script) {
 
 LimitMap::Cell cell_of(const Trial& trial) {
   if (!trial.result) return {.overrides = trial.last.overrides};
-  const State state = trial.outlook.has_harm          ? State::never_recovers
+  const State state = !trial.recovers()               ? State::never_recovers
                       : trial.outcome.costs().empty() ? State::no_harm
                                                       : State::recovers;
   return {state, trial.outcome, trial.last.overrides, trial.outlook.has_growing_queue};

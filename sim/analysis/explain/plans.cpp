@@ -58,7 +58,7 @@ Confirmation at_further_seeds(const Plan& plan) {
     if (one.decision && is_worse_up_to(one.decision, plan.cost))
       return {.objection = fmt::format("{}, {}", one.kind == Meeting::Kind::chance ? one.text : "after the run's end",
                                        cost_text(one.after.outcome, one.decision->cost))};
-    if (one.kind != Meeting::Kind::chance || !has_harm(one, plan.meetings, plan.cost)) continue;
+    if (one.seed == plan.meetings.front().seed || !has_harm(one, plan.meetings, plan.cost)) continue;
     ++found.seeds;
     found.helped += one.left() <= kReduced ? 1 : 0;
   }
@@ -99,9 +99,14 @@ bool Plan::has_capacity() const { return std::ranges::any_of(changes, &Candidate
 
 bool Plan::is_variant() const { return changes.size() == 1 && changes.front().source == Candidate::Source::variant; }
 
+bool Plan::is_diagnosed() const { return changes.front().is_diagnosed; }
+
 bool Plan::has_guess() const { return std::ranges::any_of(changes, &Candidate::is_guess); }
 
-bool Plan::weakens_safeguard() const { return std::ranges::any_of(changes, &Candidate::weakens_safeguard); }
+bool Plan::weakens_safeguard() const {
+  return std::ranges::any_of(changes,
+                             [](const Candidate& one) { return one.weakens_safeguard && one.gives_up.empty(); });
+}
 
 Plans::Plans(const std::vector<Inquiry>& inquiries, Reruns& reruns)
     : inquiries_(inquiries),
@@ -176,8 +181,9 @@ const Plan* Plans::best_of(std::vector<const Plan*> plans) const {
   steps.reserve(plans.size());
   for (const Plan* plan : plans) {
     Steps& mean = steps.emplace_back(family_steps(steps_of(original_, original_, plan->effect), plan->meetings, plan->cost));
-    // More machines cost money every day, so they must remove a unit more of the harm than a pattern does.
-    if (plan->has_capacity()) mean.at(static_cast<std::size_t>(plan->cost)) += 1;
+    // More machines cost money every day, and a guarantee is missed only later. So each must buy a unit of the harm.
+    const bool trades = std::ranges::any_of(plan->changes, [](const Candidate& one) { return !one.gives_up.empty(); });
+    if (plan->has_capacity() || trades) mean.at(static_cast<std::size_t>(plan->cost)) += 1;
   }
   return plans[std::ranges::min(equally_best(steps), {}, [&](std::size_t position) {
     const Plan& plan = *plans[position];
@@ -230,10 +236,12 @@ std::vector<const Plan*> Plans::chosen(bool only_confirmed) const {
     take([&](const Plan& plan, const Plan& other) {
       return !inquiries_[i].is_secondary && share_left(plan, i) <= std::min(1.0, share_left(other, i)) - (1 - kReduced);
     });
-  // The user wants to know how the scenario's own variant compares.
-  take([](const Plan& plan, const Plan& other) {
-    return plan.is_variant() && !plan.is_fragile() && !other.is_variant() && plan.fingerprint != other.fingerprint;
-  });
+  // The user wants to know how the cure of the diagnosed mechanism compares, and the scenario's own variant.
+  for (const auto is_expected : {&Plan::is_diagnosed, &Plan::is_variant})
+    take([&](const Plan& plan, const Plan& other) {
+      return (plan.*is_expected)() && plan.holding() != Holding::worsens && !(other.*is_expected)() &&
+             plan.fingerprint != other.fingerprint;
+    });
   take([](const Plan& plan, const Plan& other) { return sorts_shared(plan, other) == 0; });
   take([](const Plan& plan, const Plan& other) { return sorts_shared(plan, other) < other.changes.size(); });
   std::erase_if(best, [&](const Plan* plan) { return !taken.contains(plan); });

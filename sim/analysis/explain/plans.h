@@ -41,7 +41,9 @@ struct Plan {
   bool is_fragile() const { return holding() >= Holding::narrows; }
   bool has_capacity() const;
   bool is_variant() const;
+  bool is_diagnosed() const;
   bool has_guess() const;
+  // In a way that no declaration puts into words for the price.
   bool weakens_safeguard() const;
   bool is_refuted() const { return confirmation && !confirmation->objection.empty(); }
 };

@@ -70,7 +70,7 @@ void add_figures(Remedy& remedy, const Plan& plan, const Plans& plans, const std
   }
   // Every other cost of the user's run follows, unless it has grown and so belongs to the price.
   for (const Cost cost : remedy.before.costs())
-    if (!told.contains(cost) && cost < Cost::degraded && remedy.after[cost] > 0 &&
+    if (!told.contains(cost) && cost < Cost::unavailable && remedy.after[cost] > 0 &&
         trend_of(cost, remedy.before, remedy.after) != Trend::worse)
       figures.push_back(cost_change_text(cost, remedy.before, remedy.after));
   remedy.figures = fmt::to_string(fmt::join(figures, ", "));
@@ -138,7 +138,8 @@ std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, co
     const Expectation* missed = expectation_of(found, reruns.scenario());
     const bool is_beyond_outcome = missed != nullptr
                                        ? is_goal(*missed) && missed->variant.empty()
-                                       : is_notable(found) && found.is_minor && after[Cost::redelivered] == 0;
+                                       : is_notable(found) && found.is_minor && found.evidence != "data_set_aside" &&
+                                             after[Cost::redelivered] == 0;
     if (is_beyond_outcome && found.part <= 1 && whole_harm(found, original.findings).amount == 0)
       texts.push_back(harm_text(whole_harm(found, changed.findings)));
   }
@@ -157,7 +158,7 @@ std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, co
 // What only a relative of the fault makes worse. The statement already tells of a remedy that worsens one.
 std::vector<std::string> price_in_relatives(const Plan& plan, const Plans& plans) {
   const Standing standing = standing_of(plan.meetings, plan.cost);
-  std::set<Cost> told;
+  std::set<Cost> told, told_of_relative;
   for (const auto& [cost, trend] : compare(plans.original().outcome, plan.effect.outcome))
     if (trend == Trend::worse) told.insert(cost);
   bool is_set_aside = !plan.meetings.front().set_aside.empty();
@@ -169,7 +170,8 @@ std::vector<std::string> price_in_relatives(const Plan& plan, const Plans& plans
     // A cost that replaces a more severe one is the remedy's way of working, and needs no second mention.
     const bool is_news = one.kind > Meeting::Kind::chance && !is_better(one.decision);
     for (const auto& [cost, trend] : compare(one.before.outcome, one.after.outcome))
-      if (trend == Trend::worse && burden(cost, one.after.outcome) > burden(cost, one.before.outcome) && (told.insert(cost).second || is_news)) {
+      if (trend == Trend::worse && burden(cost, one.after.outcome) > burden(cost, one.before.outcome) &&
+          (told.insert(cost).second || is_news) && told_of_relative.insert(cost).second) {
         texts.push_back(fmt::format("{}, {}", one.text, cost_text(one.after.outcome, cost)));
         if (one.before.outcome[cost] > 0) texts.back() += " instead of " + cost_figure(one.before.outcome, cost);
         break;
@@ -219,6 +221,7 @@ Remedy remedy_of(const Plan& plan, const Plans& plans, const std::vector<Inquiry
                     std::back_inserter(price));
   for (const Candidate& change : plan.changes) {
     remedy.moves.emplace_back(change.move != nullptr ? change.move->id : "setting");
+    if (!change.gives_up.empty()) price.push_back(change.gives_up);
     if (price.empty() && !change.drawback.empty()) price.emplace_back(change.drawback);
     if (change.move == nullptr) continue;
     if (remedy.lesson.empty()) remedy.lesson = change.move->lesson;

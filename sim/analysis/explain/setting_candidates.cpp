@@ -116,6 +116,28 @@ bool is_in_use(const Scope& scope, const Parameter& setting) {
   return !setting.path.starts_with("deployment.") || !scope.values.is_left_out(setting.path);
 }
 
+// The setting declares it, or the ledger knows the value as a cause of losses.
+std::string guarantee_traded(const std::string& value, const Scope& scope, const Parameter& setting) {
+  if (setting.effects.gives_up.starts_with(value + ": "))
+    return std::string(setting.effects.gives_up.substr(value.size() + 2));
+  if (!scope.is_own()) return {};
+  const bool is_switched_on = scope.value(setting.path) == "none" && value != "none";
+  for (const Risk& risk : scope.group->kind->risks)
+    if (risk.setting == setting.path && (risk.value.empty() ? is_switched_on : risk.value == value))
+      return fmt::format("{} {}, which can lose data", scope.group->name, short_phrase(risk.text));
+  return {};
+}
+
+// Larger replica sets need more nodes, or there would be fewer shards.
+void keep_replica_sets(Candidate& one, const std::string& value, const Scope& scope, const Parameter& setting) {
+  const GroupSpec& group = *scope.group;
+  if (setting.path != "replication_factor" || replication_of(*group.kind) != StoreRole::Replication::sets) return;
+  const std::int64_t sets = static_cast<std::int64_t>(group.count()) / replica_set_size(*group.kind, group.values);
+  const std::int64_t count = sets * read_integer(value).value_or(1);
+  one.overrides.emplace_back(scope.path + ".count", std::to_string(count));
+  one.detail += fmt::format(", with {} nodes", count);
+}
+
 Candidate change_to(const std::string& value, const Scope& scope, const Parameter& setting, const std::string& source) {
   const bool is_own = scope.is_own(), is_section = setting.type == ParameterType::section;
   const bool is_defect = value == "0%" && setting.effects.safer == value;
@@ -141,6 +163,8 @@ Candidate change_to(const std::string& value, const Scope& scope, const Paramete
   one.is_adjustment = is_own && (read_integer(now) || read_duration(now));
   one.is_chosen = is_own && now != "none" && now != setting.default_text;
   one.is_defect = is_defect;
+  one.gives_up = guarantee_traded(value, scope, setting);
+  if (is_own) keep_replica_sets(one, value, scope, setting);
   if (now != setting.default_text) one.source = Candidate::Source::written;
   // Every design lacks most mechanisms, and any timer or limit is too low for some fault. Neither is a cause.
   if (now != "none" && direction_of(setting, now, value) != OtherValue::Direction::up)
@@ -189,6 +213,9 @@ void describe_alternatives(const Scope& scope, const Parameter& setting, const s
         one.as_cause = fmt::format("the lack of {} {}", setting.path, scope.place);
     }
     one.weakens_safeguard = weakens;
+    if (const std::string traded = guarantee_traded(change->second, scope, setting);
+        one.overrides.size() > 1 && !traded.empty())
+      one.gives_up += (one.gives_up.empty() ? "" : "; ") + traded;
   }
 }
 

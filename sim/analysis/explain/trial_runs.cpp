@@ -25,9 +25,9 @@ struct Course {
 std::optional<Course> course_of(Trial& trial, const Reruns& reruns) {
   trials::Setup setup;
   if (trial.design.empty() || trial.relative == trials::Relative()) {
-    setup = trials::setup_of(trial.relative, reruns.scenario(), reruns.seed());
+    setup = trials::setup_of(trial.relative, reruns.scenario(), reruns.scenario(), reruns.seed());
   } else if (const auto changed = reruns.load({trial.design})) {
-    setup = trials::setup_of(trial.relative, *changed, reruns.seed());
+    setup = trials::setup_of(trial.relative, *changed, reruns.scenario(), reruns.seed());
   } else {
     return std::nullopt;
   }
@@ -50,6 +50,7 @@ bool go_on(Course& course, const Reruns& reruns) {
   course.loaded = reruns.result(trial.loaded);
   if (course.loaded == nullptr) return false;
   trial.outlook = trials::outlook_of(course.loaded->findings);
+  trial.outlook.has_unfinished_work |= trials::has_uncounted_requests(*course.loaded, reruns.outcome(trial.loaded));
   const auto next = trials::prolonged(reruns.scenario(), course.timing, trial.outlook, course.loaded->records);
   if (!next || !trial.is_prolonged) return false;
   course.timing = *next;

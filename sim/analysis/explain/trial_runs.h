@@ -21,6 +21,7 @@ struct Trial {
   RunOutcome outcome = {};
   trials::Outlook outlook = {};  // when the load ended
 
+  bool recovers() const { return !outlook.is_unrecovered(timing.value_or(trials::Timing())); }
   bool is_drained() const { return loaded.overrides != last.overrides; }
 };
 

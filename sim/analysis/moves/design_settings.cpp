@@ -15,11 +15,12 @@ namespace {
 // What the application is asked to do, what its code does, and how its machines and its platform behave.
 constexpr std::string_view kGivenSettings =
     "arrivals keys mix every key entities items span large keys_per_tag users begins_at start_from filter topic topics "
-    "subscription retain_acked plan members initial_members initiators ids short_logs initial_balance start_full cache.start_full "
+    "subscription retain_acked plan members initial_members initiators ids short_logs initial_balance start_full "
+    "cache.start_full "
     "times operation when calling idempotent_reads effects data data_audit schema partitioned work service_time "
     "request_size disk read_time fetch_time replay.time ack_after feed.delay cold_start error_rate poison_rate "
     "poison_key poison_time "
-    "projection.poison_key translation noise like breaker.like status upstream_log config tls authorization "
+    "hand_over projection.poison_key translation noise like breaker.like status upstream_log config tls authorization "
     "peer_authentication deployment.provision_time deployment.start_time deployment.endpoint_delay "
     "deployment.registration_delay deployment.machine_timeout deployment.memory deployment.resources";
 // These can be tuned. Without them, the run would only stop modelling a part of the system.

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <set>
+#include <tuple>
 
 #include <fmt/ranges.h>
 
@@ -25,6 +27,8 @@ std::string rounded_span(Duration time) {
 }
 
 bool repeats(const Fault& fault) { return fault.schedule.kind == FaultSchedule::Kind::every; }
+
+bool is_slowdown(const Fault& fault) { return fault.verb->name == "slow" && fault.options.number("factor") > 1; }
 
 bool stops_nodes(const Fault& fault) {
   const FaultVerb& verb = *fault.verb;
@@ -106,42 +110,53 @@ class Timeline {
   std::optional<Duration> random_until_;  // the end of the faults that are drawn or that repeat
 };
 
-// Each named instance gives way to the next of its group, so that several faults keep their relation.
-void move_to_next_instance(Selector& selector, const Scenario& scenario) {
-  for (Selector* term : selector.terms()) {
-    const auto group = std::ranges::find(scenario.groups, group_of_instance(term->instance), &Group::name);
-    if (term->instance.empty() || group == scenario.groups.end()) continue;
-    const std::int64_t number = read_integer(term->instance.substr(group->name.size() + 1)).value_or(0);
-    term->instance = fmt::format("{}-{}", group->name, number % group->count + 1);
-  }
+// The instances among which a fault on this one can move; 1 if the term names no instance.
+int instances_like(const Selector& term, const Scenario& changed, const Scenario& original) {
+  for (const Scenario* scenario : {&original, &changed})
+    for (const Group& group : scenario->groups)
+      if (!term.instance.empty() && group.name == group_of_instance(term.instance) && group.count > 1)
+        return group.count;
+  return 1;
+}
+
+int number_of(const Selector& instance) {
+  return static_cast<int>(read_integer(instance.instance.substr(instance.instance.rfind('-') + 1)).value_or(1));
+}
+
+std::vector<Selector*> terms_of(Fault& fault) {
+  auto* link = std::get_if<LinkSelector>(&fault.target);
+  if (link == nullptr) return std::get<Selector>(fault.target).terms();
+  std::vector<Selector*> terms = link->from.terms();
+  std::ranges::copy(link->to.terms(), std::back_inserter(terms));
+  return terms;
 }
 
 std::string target_text(const Fault& fault) {
   return std::visit([](const auto& target) { return target.text(); }, fault.target);
 }
 
-std::string next_target_text(Fault fault, const Scenario& scenario) {
-  if (auto* link = std::get_if<LinkSelector>(&fault.target)) {
-    move_to_next_instance(link->from, scenario);
-    move_to_next_instance(link->to, scenario);
-  } else {
-    move_to_next_instance(std::get<Selector>(fault.target), scenario);
-  }
+// All instances move by the same offset, so that several faults keep their relation.
+std::string shifted_target_text(Fault fault, int offset, const Scenario& changed, const Scenario& original) {
+  for (Selector* term : terms_of(fault))
+    if (const int count = instances_like(*term, changed, original); count > 1 && offset > 0)
+      term->instance =
+          fmt::format("{}-{}", group_of_instance(term->instance), (number_of(*term) - 1 + offset) % count + 1);
   return target_text(fault);
 }
 
-std::string target_in(const Relative& relative, const Fault& fault, const Scenario& scenario) {
+std::string target_in(const Relative& relative, const Fault& fault, const Scenario& changed, const Scenario& original) {
   const auto* nodes = std::get_if<Selector>(&fault.target);
   const bool hits_one = nodes != nullptr && nodes->more.empty() &&
                         (!nodes->instance.empty() || !nodes->role.empty() || nodes->pick == Selector::Pick::any);
   if (fault.id == relative.aimed_fault && hits_one) return relative.moment.node;
-  return relative.hits_next_instance ? next_target_text(fault, scenario) : target_text(fault);
+  return shifted_target_text(fault, relative.instance_offset, changed, original);
 }
 
 // `entry` has the fault's new times.
-void add_fault(Overrides& overrides, const Timeline::Entry& entry, const Relative& relative, const Scenario& scenario) {
+void add_fault(Overrides& overrides, const Timeline::Entry& entry, const Relative& relative,
+               const std::string& target) {
   const Fault& fault = *entry.fault;
-  const std::string path = "faults." + fault.id, target = target_in(relative, fault, scenario);
+  const std::string path = "faults." + fault.id;
   const std::string at = duration_text(entry.strike);
   if (relative.is_slowdown && stops_nodes(fault) && !repeats(fault)) {
     const std::string lasts = entry.end ? ", for: " + duration_text(*entry.end - entry.strike) : "";
@@ -150,6 +165,8 @@ void add_fault(Overrides& overrides, const Timeline::Entry& entry, const Relativ
     return;
   }
   if (target != target_text(fault)) overrides.emplace_back(fmt::format("{}.{}", path, fault.verb->name.text()), target);
+  if (relative.strength != 1 && is_slowdown(fault))
+    overrides.emplace_back(path + ".factor", fmt::format("{:g}", relative.strength * fault.options.number("factor")));
   const bool is_moved = relative.shift != Duration() || relative.length != 1 || fault.id == relative.aimed_fault;
   if (!is_moved || repeats(fault)) return;
   if (fault.schedule.kind == FaultSchedule::Kind::during && entry.end) {
@@ -172,7 +189,8 @@ Script script_of(const Scenario& scenario, std::uint64_t seed) {
   for (const Timeline::Period& period : timeline.periods()) script.periods.push_back(period.end - period.begin);
   for (const Timeline::Entry& entry : timeline.entries()) {
     if (script.periods.empty()) nouns.insert(noun_of(*entry.fault->verb));
-    script.names_instance |= next_target_text(*entry.fault, scenario) != target_text(*entry.fault);
+    script.can_overlap |= !timeline.periods().empty() && entry.strike > timeline.periods().front().begin;
+    script.has_slowdown |= is_slowdown(*entry.fault);
     script.stops_nodes |= stops_nodes(*entry.fault) && !repeats(*entry.fault);
   }
   if (!timeline.entries().empty()) script.begin = timeline.entries().front().strike;
@@ -180,25 +198,39 @@ Script script_of(const Scenario& scenario, std::uint64_t seed) {
   return script;
 }
 
-Setup setup_of(const Relative& relative, const Scenario& scenario, std::uint64_t seed) {
+std::vector<int> instance_offsets(const Scenario& changed, const Scenario& original) {
+  for (Fault fault : changed.faults)
+    for (const Selector* term : terms_of(fault)) {
+      const int count = fault.is_enabled ? instances_like(*term, changed, original) : 1;
+      if (count == 1) continue;
+      const int to_first = count - (number_of(*term) - 1) % count;
+      return count == 2 ? std::vector{1} : std::vector{1, to_first > 1 && to_first < count ? to_first : 2};
+    }
+  return {};
+}
+
+Setup setup_of(const Relative& relative, const Scenario& changed, const Scenario& original, std::uint64_t seed) {
   ORRERY_CHECK(relative.length >= 0 && relative.load > 0 && relative.shift >= Duration(), "a possible relative");
-  Overrides overrides = gui::loadOverrides(scenario, relative.load);
-  if (relative.length == 0) return {followed_by(overrides, without_faults(scenario)), {scenario.run_for, {}, {}}};
+  Overrides overrides = gui::loadOverrides(changed, relative.load);
+  if (relative.length == 0) return {followed_by(overrides, without_faults(changed)), {changed.run_for, {}, {}}};
 
-  const Timeline timeline(scenario, seed + relative.seed_offset);
-  const auto moved = [&](Duration time) { return timeline.stretched(time, relative.length) + relative.shift; };
-  Duration last = moved(timeline.last_change());
+  const Timeline timeline(changed, seed + relative.seed_offset);
+  const auto moved = [&](Duration time) {
+    return timeline.stretched(time, relative.overlaps ? 1 : relative.length) + relative.shift;
+  };
+  const Duration scripted_last = timeline.last_change();
+  const bool ends_last = !timeline.periods().empty() && timeline.periods().back().end == scripted_last;
+  Duration last = moved(scripted_last), calm = ends_last ? moved(timeline.periods().back().begin) : last;
   for (const Timeline::Entry& entry : timeline.entries()) {
-    const Duration aim = entry.fault->id == relative.aimed_fault ? relative.moment.at - entry.strike : Duration();
-    const auto end = entry.end ? std::optional(moved(*entry.end) + aim) : std::nullopt;
-    add_fault(overrides, {entry.fault, moved(entry.strike) + aim, end}, relative, scenario);
-    if (aim != Duration())
-      last = std::max(last, entry.end <= scenario.run_for ? end.value_or(relative.moment.at) : last);
+    Timeline::Entry now{entry.fault, moved(entry.strike), entry.end ? std::optional(moved(*entry.end)) : std::nullopt};
+    const bool ends_in_run = entry.end && *entry.end <= changed.run_for;
+    if (entry.fault->id == relative.aimed_fault) now.strike = relative.moment.at;
+    if (entry.end && (relative.overlaps || entry.fault->id == relative.aimed_fault))
+      now.end = now.strike + scaled_time(*entry.end - entry.strike, ends_in_run ? relative.length : 1);
+    if (now.end && ends_in_run && *now.end > last) std::tie(calm, last) = std::pair(now.strike, *now.end);
+    add_fault(overrides, now, relative, target_in(relative, *entry.fault, changed, original));
   }
-
-  const bool ends_last = !timeline.periods().empty() && timeline.periods().back().end == timeline.last_change();
-  const Duration calm = ends_last ? moved(timeline.periods().back().begin) : last;
-  return {overrides, {calm, last - calm, scenario.run_for - std::min(last, timeline.last_change())}};
+  return {overrides, {calm, last - calm, changed.run_for - scripted_last}};
 }
 
 std::string length_text(const Script& script, double length) {
@@ -220,11 +252,14 @@ std::string relative_text(const Relative& relative, const Scenario& scenario, st
   if (relative.is_slowdown) return fmt::format("if the nodes are only {} times slower", kRelativeSlowdown);
   std::vector<std::string> parts;
   if (relative.length == 0) parts.emplace_back("no fault");
-  if (relative.length != 0 && relative.length != 1)
+  if (relative.overlaps)
+    parts.push_back(fmt::format("overlapping faults that each last {:g} times as long", relative.length));
+  else if (relative.length != 0 && relative.length != 1)
     parts.push_back(length_text(script_of(scenario, seed), relative.length));
   if (relative.load != 1 && parts.empty()) parts.emplace_back("the load");
   if (relative.load != 1) parts.back() += " at " + load_text(scenario, relative.load);
-  if (relative.hits_next_instance) parts.emplace_back("another instance");
+  if (relative.strength != 1) parts.push_back(fmt::format("a slowdown {:g} times as strong", relative.strength));
+  if (relative.instance_offset > 0) parts.emplace_back("another instance");
   if (relative.shift != Duration()) parts.push_back(fmt::format("the fault {} later", rounded_span(relative.shift)));
   if (relative.seed_offset != 0) parts.push_back(fmt::format("seed {}", seed + relative.seed_offset));
   if (parts.empty()) return "in this run";

@@ -1,6 +1,7 @@
 #include "analysis/trials/trial.h"
 
 #include <algorithm>
+#include <iterator>
 #include <vector>
 
 #include <fmt/ranges.h>
@@ -8,7 +9,8 @@
 #include "analysis/fuzz/recovery.h"
 #include "core/check.h"
 #include "faults/fault_times.h"
-#include "run/outcome.h"
+#include "findings/thresholds.h"
+#include "kit/captions.h"
 
 namespace orrery::trials {
 
@@ -16,7 +18,9 @@ namespace {
 
 // Each step has so many times the aftermath of the previous one. Every system gets so many times the fault's length.
 constexpr std::int64_t kGrowth = 4;
-// A system gets more than that only in a run with at most so many Records.
+// A queue that still grows after so many times that length has nothing to do with the fault any more.
+constexpr std::int64_t kCollapse = 2;
+// A system gets more time only in a run with at most so many Records.
 constexpr double kRecordsMax = 600'000;
 
 bool is_queue_growth(const RunFinding& finding) { return finding.evidence == "queue_growth"; }
@@ -33,23 +37,35 @@ Outlook outlook_of(std::span<const RunFinding> findings) {
   Outlook outlook;
   for (const RunFinding& finding : findings) {
     if (!finding.is_ongoing) continue;
-    outlook.has_harm |= can_end(finding);
+    (finding.kind == Harm::unavailable ? outlook.has_group_down : outlook.has_harm) |= can_end(finding);
     if (finding.kind == Harm::backlog)
       (is_queue_growth(finding) ? outlook.has_growing_queue : outlook.has_unfinished_work) = true;
   }
   return outlook;
 }
 
+bool has_uncounted_requests(const RunResult& result, const RunOutcome& outcome) {
+  double open = -outcome.unanswered;
+  for (const MetricFinding& metric : result.metrics) {
+    if (metric.name == "offered_load")
+      open += metric.figure.value_or(0) * (result.end.since_start() - result.warm_up).seconds();
+    if (metric.name == "operations") open -= metric.figure.value_or(0);
+  }
+  return open > std::max<double>(findings::kFewCases, kNoticeableShare * outcome.requests);
+}
+
 std::optional<Timing> prolonged(const Scenario& scenario, const Timing& timing, const Outlook& outlook,
                                 std::uint64_t records) {
   ORRERY_CHECK(timing.drain == Duration(), "a step under load");
-  const Timing next{timing.calm, timing.fault, std::max(timing.aftermath * kGrowth, timing.fault)};
-  if (!outlook.has_harm || next == timing) return std::nullopt;
+  const Timing next{timing.calm, timing.fault, std::max(timing.aftermath * kGrowth, timing.fault * kCollapse)};
+  if (!outlook.is_unrecovered(timing) || next == timing) return std::nullopt;
+  if (outlook.has_growing_queue)
+    return timing.aftermath < timing.fault * kCollapse ? std::optional(next) : std::nullopt;
   if (timing.aftermath < timing.fault * kGrowth) return next;
-  // A queue that still grows has nothing to do with the fault any more. Any other harm may end with a timer.
-  const bool is_hopeless = outlook.has_growing_queue || timing.aftermath >= fuzz::recovery_limit(scenario);
+  // Any other harm may end with a timer.
   const double growth = next.length().seconds() / timing.length().seconds();
-  if (is_hopeless || static_cast<double>(records) * growth > kRecordsMax) return std::nullopt;
+  if (timing.aftermath >= fuzz::recovery_limit(scenario) || static_cast<double>(records) * growth > kRecordsMax)
+    return std::nullopt;
   return next;
 }
 
@@ -82,10 +98,11 @@ std::vector<RunFinding> with_drain(std::vector<RunFinding> loaded, std::span<con
     if (finding.is_ongoing && finding.kind == Harm::backlog && !is_queue_growth(finding))
       finding.amount = std::max(finding.amount, whole_harm(finding, drain).amount);
   for (const RunFinding& finding : drain) {
-    const RunFinding whole = whole_harm(finding, drain);
-    if (cost_of(finding) != Cost::damaged || whole.amount <= whole_harm(finding, loaded).amount) continue;
-    std::erase_if(loaded, [&](const RunFinding& one) { return one.is_same_harm(finding); });
-    loaded.push_back(whole);
+    const bool counts = cost_of(finding) == Cost::damaged || cost_of(finding) == Cost::failed;
+    if (!counts || whole_harm(finding, drain).amount <= whole_harm(finding, loaded).amount) continue;
+    const auto is_same = [&](const RunFinding& one) { return one.is_same_harm(finding); };
+    std::erase_if(loaded, is_same);
+    std::ranges::copy_if(drain, std::back_inserter(loaded), is_same);
   }
   return loaded;
 }

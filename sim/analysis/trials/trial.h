@@ -14,6 +14,7 @@
 
 #include "analysis/trials/options.h"
 #include "findings/finding.h"
+#include "run/outcome.h"
 
 namespace orrery::trials {
 
@@ -33,12 +34,18 @@ struct Timing {
 struct Outlook {
   bool has_harm = false;
   bool has_growing_queue = false;
-  bool has_unfinished_work = false;  // requests do not count, because the outcome takes unanswered ones as failed
+  bool has_unfinished_work = false;  // that the outcome does not count in full yet
+  bool has_group_down = false;
+
+  // A group that a fault without an end has taken down is only that fault.
+  bool is_unrecovered(const Timing& timing) const { return has_harm || (has_group_down && timing.fault > Duration()); }
 };
 
 // Whether it is a harm that can end. Damage stays, and a background of errors does not belong to any fault.
 bool can_end(const RunFinding& finding);
 Outlook outlook_of(std::span<const RunFinding> findings);
+// The outcome takes overdue requests as failed. But many others can still be open, as in the backoff of a retry.
+bool has_uncounted_requests(const RunResult& result, const RunOutcome& outcome);
 
 // The next step under load; nothing if the system has recovered, or clearly will not. `records` are those of the run.
 std::optional<Timing> prolonged(const Scenario& scenario, const Timing& timing, const Outlook& outlook,

@@ -99,6 +99,19 @@ void add_aimed(const Scenario& scenario, std::vector<Probe>& probes) {
   }
 }
 
+// Its peers may take over its data, its role or its events, but only after a timeout.
+bool can_be_replaced(const GroupSpec& group) {
+  return group.count() > 1 && (!group.kind->server || executes_operations(group) || group.kind->consumer ||
+                               is_broker(*group.kind) || can_lead(*group.kind));
+}
+
+// An instance that returns errors at once passes a shallow health check, and looks idle to a balancer.
+void add_failing(const SystemGraph& system, std::vector<Probe>& probes) {
+  for (const GroupSpec& group : system.groups())
+    if (group.count() > 1 && group.kind->server && !can_be_replaced(group))
+      probes.push_back({{group.name, Stress::failing, group.count()}, {"outage: " + group.name + "-1"}, {{&group, 1}}});
+}
+
 // The clients of a lost zone stay up: they stand for users, who still want an answer.
 void add_zones(const Scenario& scenario, const SystemGraph& system, std::vector<Probe>& probes) {
   std::map<std::string, std::string> zone_of_host;
@@ -153,12 +166,6 @@ Timing with_time_for_supervisors(Timing timing, const Scenario& scenario, const 
   return timing;
 }
 
-// Its peers may take over its data, its role or its events, but only after a timeout.
-bool can_be_replaced(const GroupSpec& group) {
-  return group.count() > 1 && (!group.kind->server || executes_operations(group) || group.kind->consumer ||
-                               is_broker(*group.kind) || can_lead(*group.kind));
-}
-
 }  // namespace
 
 std::vector<Probe> probes_of(const Scenario& scenario) {
@@ -181,6 +188,7 @@ std::vector<Probe> probes_of(const Scenario& scenario) {
     probes.push_back(
         {{"", Stress::surge}, {fmt::format("overload: {}, factor: {}", fmt::join(clients, " and "), kSurge)}});
   // Scripts rely on the positions of the released cells, so newer ones come last.
+  add_failing(system, probes);
   add_aimed(scenario, probes);
   return probes;
 }

@@ -24,6 +24,7 @@ enum class Stress : std::uint8_t {
   surge,
   rollout,
   bad_version,
+  failing,
   leader_cut_off,
   leader_paused,
   killed,

@@ -10,9 +10,9 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-constexpr std::array kStressNames{"crashed",        "down",          "slow",    "hung",
-                                  "zone_lost",      "surge",         "rollout", "bad_version",
-                                  "leader_cut_off", "leader_paused", "killed",  "power_lost"};
+constexpr std::array kStressNames{"crashed",       "down",    "slow",        "hung",    "zone_lost",
+                                  "surge",         "rollout", "bad_version", "failing", "leader_cut_off",
+                                  "leader_paused", "killed",  "power_lost"};
 constexpr std::array kStateNames{"waiting", "provisional", "done", "skipped"};
 constexpr std::array kNeedNames{"none", "optional", "redundant", "required"};
 constexpr std::array kSurpriseNames{"unrelated_fails", "damage",           "no_recovery",    "optional_fails",

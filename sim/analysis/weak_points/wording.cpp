@@ -83,6 +83,8 @@ std::string event_text(const Cell& cell) {
     case Stress::surge: return "the load doubled";
     case Stress::rollout: return fmt::format("a healthy version of {} was rolled out", cell.target);
     case Stress::bad_version: return fmt::format("a broken version of {} was rolled out", cell.target);
+    case Stress::failing:
+      return fmt::format("one of the {} instances of {} returned errors", cell.instances, cell.target);
     case Stress::leader_cut_off: return fmt::format("the leader of {} was cut off from its peers", cell.target);
     case Stress::leader_paused: return fmt::format("the leader of {} was paused", cell.target);
     case Stress::power_lost: return fmt::format("all instances of {} crashed together", cell.target);
@@ -146,7 +148,8 @@ std::string other_costs_text(const Effect& effect, std::optional<Cost> told) {
 
 // The plainer fault comes first: one that needs no aim, and a hang before the crash of a single instance.
 auto rank_of(const Cell& cell) {
-  return std::tuple(cell.surprise, is_aimed(cell.stress), cell.stress == Stress::crashed && cell.instances == 1,
+  return std::tuple(cell.surprise, cell.stress >= Stress::failing,
+                    cell.stress == Stress::crashed && cell.instances == 1,
                     cell.surprise == Surprise::damage && cell.stress != Stress::crashed);
 }
 
@@ -169,6 +172,7 @@ std::string column_title(Stress stress) {
 
 std::string row_title(const Cell& cell) {
   if (cell.stress == Stress::surge) return "load doubled";
+  if (cell.stress == Stress::failing) return cell.target + " one failing";
   if (cell.stress == Stress::leader_cut_off) return cell.target + " leader cut off";
   if (cell.stress == Stress::leader_paused) return cell.target + " leader paused";
   if (cell.stress == Stress::killed) return cell.target + " killed mid-write";
@@ -258,7 +262,8 @@ std::vector<Headline> headlines_of(const Report& report) {
   std::set<Surprise> kinds;
   std::vector<Headline> first, others;
   for (const Cell* cell : cells) {
-    if (!told.emplace(is_aimed(cell->stress) ? cell->target : row_title(*cell), cell->surprise).second) continue;
+    if (!told.emplace(cell->stress >= Stress::failing ? cell->target : row_title(*cell), cell->surprise).second)
+      continue;
     Headline headline{static_cast<std::size_t>(cell - report.cells.data()), sentence_of(*cell)};
     if (cell->effect.has(Cost::failed) && survives_outage(report, *cell))
       headline.text += fmt::format(" With {} down, nothing failed.", cell->target);

@@ -23,7 +23,8 @@ const Parameters QueryRouter::parameters{
                                   "models"}),
     {"reads", ParameterType::choice, "copies", "copies|primary",
      "Where queries are sent. copies: to the read models; primary: to the write model",
-     against(harms::kStale | harms::kRequests, "primary|copies")},
+     trade_off(harms::kStale | harms::kRequests, "primary|copies",
+               "copies: read models answer queries, which can be stale")},
     {"on_stale", ParameterType::choice, "another", "any|wait|another|primary",
      "What the router does when a read model's data is older than what the client has already written or read. any: "
      "return the stale value; wait: wait up to max_wait, then query the write model; another: try the other read "

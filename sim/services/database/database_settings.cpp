@@ -39,10 +39,12 @@ constexpr Parameter kDatabaseRows[] = {
              "synchronous: is set to wait for a standby[ before acknowledging]")},
     {"synchronous_standbys", ParameterType::integer, "1", "1..1000",
      "Number of standbys that must confirm each write, unless `commit` is asynchronous (PostgreSQL: ANY n in "
-     "synchronous_standby_names). With a configuration store, the primary names up to this many and waits for those"},
+     "synchronous_standby_names). With a configuration store, the primary names up to this many and waits for those",
+     trade_off(harms::kRequests, "1", "1: a commit is sure to be on only one standby")},
     {"synchronous_strict", ParameterType::boolean, "true", "",
      "If false, a primary that has no standby to name commits asynchronously (Patroni: synchronous_mode_strict)",
-     against(harms::kLoss | harms::kRequests, "true|false")},
+     trade_off(harms::kLoss | harms::kRequests, "true|false",
+               "false: a failover can lose commits that no standby has confirmed")},
     {"synchronous_timeout", ParameterType::duration, "none", "1ms..24h",
      "Time after which a primary that waits for standbys commits asynchronously until they catch up (MySQL: "
      "rpl_semi_sync_source_timeout). If unset, writes wait indefinitely, as in PostgreSQL",
@@ -50,7 +52,7 @@ constexpr Parameter kDatabaseRows[] = {
     {"reads", ParameterType::choice, "primary", "primary|any",
      "Servers that answer reads. primary: standbys redirect every request; any: standbys answer reads from their own, "
      "possibly stale, data, and redirect a session that has seen a newer version (PostgreSQL: hot_standby)",
-     against(harms::kStale | harms::kRequests, "primary|any")},
+     trade_off(harms::kStale | harms::kRequests, "primary|any", "any: standbys answer reads, which can be stale")},
     {"replay.time", ParameterType::duration, "20us", "0ns..1h",
      "Time that a standby takes to replay one log record. It replays one record at a time. A backfill writes one "
      "record for each log.record_size of its data"},

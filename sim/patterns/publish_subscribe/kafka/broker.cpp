@@ -61,7 +61,7 @@ const Parameters Broker::parameters{
     {"min_in_sync", ParameterType::integer, "1", "1..16",
      "Minimum number of in-sync (up-to-date) replicas, including the leader, that a partition needs to commit a "
      "message or a consumer's position (Kafka's min.insync.replicas: 1)",
-     against(harms::kLoss | harms::kRequests, "2|1")},
+     trade_off(harms::kLoss | harms::kRequests, "2|1", "1: an acknowledged message can rest on one replica")},
     {"unclean_election", ParameterType::boolean, "false", "",
      "Whether a replica that has fallen behind may become partition leader when no up-to-date replica is available. "
      "This can lose committed messages (Kafka's unclean.leader.election.enable: false)",

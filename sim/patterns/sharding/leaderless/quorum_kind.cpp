@@ -26,10 +26,11 @@ const Parameters QuorumStore::parameters{
      "Number of nodes that store each key (N), at most the number of nodes in the cluster"},
     {"reads", ParameterType::integer, "2", "1..1000",
      "Read quorum (R): number of replicas that must respond to a read, unless the call sets `consistency`",
-     against(harms::kStale | harms::kFailures, "<reads+1>|1")},
+     trade_off(harms::kStale | harms::kFailures, "<reads+1>|1", "1: a read asks one replica, which can be stale")},
     {"writes", ParameterType::integer, "2", "1..1000",
      "Write quorum (W): number of replicas that must acknowledge a write, unless the call sets `consistency`",
-     against(harms::kStale | harms::kLoss | harms::kFailures, "<writes+1>|1")},
+     trade_off(harms::kStale | harms::kLoss | harms::kFailures, "<writes+1>|1",
+               "1: an acknowledged write can rest on one replica")},
     {"timeout", ParameterType::duration, "1s", "1us..1h",
      "Time for which the node handling a client's request waits for enough replicas (a quorum) to respond before the "
      "request fails (Cassandra: 2s for writes and 5s for reads)"},
