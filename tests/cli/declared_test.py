@@ -61,6 +61,7 @@ LINES = {
     ("run", "--trace"): ["shop.yaml", PROGRAM],
     ("run", "--junit"): ["shop.yaml", PROGRAM],
     ("explain", "-o"): [f"shop.yaml {CRASH} --runs 40 --apply 1"],
+    ("explain", "--svg"): ["shop.yaml --limits --causes-only"],
     ("batch", "--junit"): ["shop.experiment.yaml -o new"],
     ("rerun", "--trace"): ["results"],
     ("fuzz", "--junit"): ["shop.yaml --runs 1 --shrink-runs 0", f"{PROGRAM} --runs 1 --shrink-runs 0"],

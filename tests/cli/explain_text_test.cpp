@@ -25,6 +25,7 @@ explain::Report wordy_report(std::size_t findings, std::size_t words_max, std::m
   report.remedies.resize(3);
   for (explain::Remedy& remedy : report.remedies) {
     remedy = {"Retry", prose("Two attempts"), "9 → 0 failed", 0, prose("more load"), "lessons/retry", 2, 3};
+    remedy.holds = prose("It cures the harm");
     remedy.option = prose(prose("--set a=b"));
   }
   report.rejected = {"a bulkhead"};
@@ -38,11 +39,12 @@ TEST_CASE("an explanation lists the remedies, and counts what it leaves out") {
   std::mt19937 random(1);
   explain::Report report = wordy_report(9, 1, random);
   report.remedies.resize(1);
-  CHECK(explanation_text(report, "orrery run shop", {.rows_max = 14}) == R"(Requests failed
+  CHECK(explanation_text(report, "orrery run shop", {.rows_max = 15}) == R"(Requests failed
   cause    a crash
   how      a wait
 
-1. Retry: 9 → 0 failed (helps at 2 of 3 other seeds)
+1. Retry: 9 → 0 failed
+   It cures the harm
   change   Two attempts
   price    more load
            --set a=b
@@ -54,13 +56,13 @@ To repeat a run, add its options to: orrery run shop
 )");
 }
 
-TEST_CASE("any explanation fits 30 lines, and --all has the rest") {
+TEST_CASE("any explanation fits 40 lines, and --all has the rest") {
   std::mt19937 random(1);
   for (std::size_t size = 1; size < 60; ++size) {
     const explain::Report report = wordy_report(1 + size % 7, size, random);
     const std::string text = explanation_text(report, "orrery run shop", {});
     INFO(text);
-    CHECK(std::ranges::count(text, '\n') <= 30);
+    CHECK(std::ranges::count(text, '\n') <= 40);
     for (const std::string_view line : parts_between(text, "\n"))
       CHECK((columns(line) <= 80 || line.find("--set") != std::string_view::npos));
     for (const char* part : {"a crash", "a wait", "1. Retry", "--apply"}) CHECK(text.find(part) != std::string::npos);

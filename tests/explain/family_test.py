@@ -97,7 +97,10 @@ system:
   api: { kind: service, count: 2, service_time: 70ms }
 """))["remedies"]
         self.assertEqual(remedies[0]["option"], "--set system.api.count=4")
-        self.assertNotIn("retry", [move for one in remedies if one["left"] < 0.1 for move in one["moves"]])
+        for remedy in remedies[1:]:
+            # The servers manage only 71% of the load, however long the requests wait.
+            scripted = remedy["relatives"][0]["after"]
+            self.assertTrue("more-workers" in remedy["moves"] or scripted["failed"] > 0.2 * scripted["requests"], remedy["name"])
 
     @suite.slow
     def test_a_shorter_flush_only_narrows_the_window(self):

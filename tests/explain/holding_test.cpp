@@ -30,6 +30,12 @@ TEST_CASE("a cure leaves next to nothing in every relative") {
   CHECK(holding_of({meeting(scripted, 1000, 50), meeting(longer, 4000, 0)}) == Holding::reduces);
 }
 
+TEST_CASE("a few failures cannot show a cure") {
+  const std::vector all{meeting(scripted, 4, 0), meeting(longer, 5, 0), meeting(chance, 3, 0)};
+  CHECK(holding_of(all) == Holding::reduces);
+  CHECK_THAT(holding_text(all, Cost::failed), Catch::Contains("shows no cure"));
+}
+
 TEST_CASE("a remedy whose gain is lost in a relative says in which") {
   CHECK(holding_of({meeting(scripted, 1000, 0), meeting(longer, 4000, 3000)}) == Holding::outlasts);
   CHECK(holding_of({meeting(scripted, 1000, 0), meeting(chance, 1000, 900)}) == Holding::narrows);

@@ -97,6 +97,7 @@ TEST_CASE("the load goes on until the system has recovered, or clearly will not"
   CHECK(aftermath(8_s, {.has_harm = true, .has_growing_queue = true}) == Duration());
   CHECK(aftermath(8_s, {.has_harm = true}) == 32_s);
   CHECK(aftermath(8_s, {.has_harm = true}, 10'000'000) == Duration());
+  CHECK(aftermath(8_s, {.has_harm = true, .has_growing_queue = true, .has_open_requests = true}) == 32_s);
   CHECK(aftermath(3600_s, {.has_harm = true}) == Duration());
 }
 

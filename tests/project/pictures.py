@@ -21,11 +21,13 @@ RUNS = {
 WINDOW = "--size 1366x768"
 PATTERN = "--size 1200x720"
 
-# The arguments of `orrery gui` for each file in FOLDER, or the fragment of a link to the live page.
+# The arguments of `orrery gui` for each file in FOLDER, or the fragment of a link to the live page. An SVG file has
+# the arguments of `orrery`.
 PICTURES = {
     "browser.png": "#scenario=leader-election/leader-crash&at=3300000000",
     "window.png": f"leader-election/leader-crash --seek 3.3s {WINDOW}",
     "remedies.png": f"circuit-breaker/cascade --seek 20s --view remedies {WINDOW}",
+    "limits.svg": "explain ambassador/retry-storm --limits",
     "challenge.png": f"challenges/friday-night --design handout/design.yaml {WINDOW}",
     "compared.png": "one-crash.orrery --compare two-crashes.orrery --seek 3.3s --size 1600x900",
     "editor.png": f"ambassador/first-retry --seek 5s --view editor {WINDOW}",
@@ -64,9 +66,11 @@ def retake(build, names):
                 subprocess.run([ROOT / "orrery", "site"], check=True)
                 subprocess.run(["node", "tests/site/picture.mjs", *arguments, Path(scratch, name)],
                                cwd=ROOT, check=True)
+            elif name.endswith(".svg"):
+                call(build / "sim/cli/orrery", *arguments, "--svg", name)
             else:
                 call(build / "gui/orrery-window", *arguments, "--gif" if is_animation else "--screenshot", name)
-            if not is_animation:  # a palette more than halves the file
+            if name.endswith(".png"):  # a palette more than halves the file
                 call("pngquant", "--nofs", "--strip", "--force", "--output", name, name)
             shutil.copyfile(Path(scratch, name), FOLDER / name)
             print(FOLDER / name, flush=True)

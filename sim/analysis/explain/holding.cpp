@@ -50,6 +50,8 @@ std::string reduction_text(std::span<const Meeting> meetings, const Meeting& wor
   const auto cases = std::ranges::count_if(meetings, [&](const Meeting& one) { return has_harm(one, meetings, cost); });
   if (worst.left() > kReduced)
     return fmt::format("It reduces the harm, but hardly {}: {}.", worst.text, harm_in(worst, cost));
+  if (worst.left() <= kCuredShare && &worst == meetings.data())
+    return "It reduces the harm. None or little was left, but so few requests were harmed that this shows no cure.";
   return fmt::format(
       "It reduces the harm{}, and leaves at most {} of it{}.", cases > 1 ? fmt::format(" in all {} cases", cases) : "",
       short_figure(MetricUnit::percent, std::max(worst.left(), kCuredShare)),
@@ -82,6 +84,11 @@ Standing standing_of(std::span<const Meeting> meetings, Cost cost) {
   const auto worst = std::ranges::max_element(meetings, {}, [&](const Meeting& one) {
     return std::pair(holding_in(one), has_harm(one, meetings, cost) ? one.left() : 0);
   });
+  // Among fewer requests than this, the share that a cure may leave is less than one.
+  double requests = 0;
+  for (const Meeting& one : meetings) requests += is_relative(one) ? one.before.outcome[cost] : 0;
+  if (counts_requests(cost) && requests > 0 && kCuredShare * requests < 1 && holding_in(*worst) == Holding::cures)
+    return {Holding::reduces, 0};
   return {holding_in(*worst), static_cast<std::size_t>(worst - meetings.begin())};
 }
 

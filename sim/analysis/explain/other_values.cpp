@@ -74,10 +74,10 @@ std::vector<OtherValue> other_values(const Parameter& setting, std::string_view 
   // A link is the system's structure, which only a move changes.
   if (setting.link != LinkType::none || setting.type == ParameterType::group_name) return values;
   // The default of a quantity knows nothing of the system's size.
-  if (scaled_value(setting.type, setting.default_text, 1).empty() || scaled_value(setting.type, now, 1).empty())
-    add(setting.default_text, to_default);
   if (setting.type == ParameterType::boolean)
-    for (const std::string_view word : {"true", "false"}) add(word, other);
+    for (const std::string_view word : {"true", "false"}) add(word, word == setting.default_text ? to_default : other);
+  else if (scaled_value(setting.type, setting.default_text, 1).empty() || scaled_value(setting.type, now, 1).empty())
+    add(setting.default_text, to_default);
   if (setting.type == ParameterType::choice)
     for (const std::string_view word : choice_words(setting)) add(word, other);
   if (setting.forms != nullptr) add(words(setting.forms->example).front(), other);

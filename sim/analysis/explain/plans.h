@@ -92,8 +92,9 @@ class Plans {
 };
 
 // In setting_search.cpp. Adds a plan for each candidate that it runs alone. A last bisection can exceed `runs`.
-void search_settings(const Inquiry& inquiry, std::vector<Candidate> candidates, std::size_t runs, Plans& plans,
-                     Reruns& reruns);
+// Returns the number of candidates for which the runs were not enough.
+std::size_t search_settings(const Inquiry& inquiry, std::vector<Candidate> candidates, std::size_t runs, Plans& plans,
+                            Reruns& reruns);
 // Adds a cause to the first finding for the setting whose change reduces it, if further seeds confirm that.
 void name_spreading_setting(Inquiry& inquiry, Plans& plans, const Reruns& reruns);
 

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "analysis/explain/plans.h"
+#include "input/input_report.h"
 
 namespace orrery::explain {
 
@@ -11,8 +12,8 @@ namespace {
 
 // A finding gets so many single changes if one of them nearly removes it, if one reduces it, and otherwise.
 constexpr std::size_t kTriesIfCured = 18, kTriesIfReduced = 24, kTriesOtherwise = 48;
-// The other settings on the first finding's path get one in so many of the spare runs. A higher limit tries more.
-constexpr std::size_t kSettingShareIfCured = 40, kSettingShareOtherwise = 20;
+// The other settings on the first finding's path get at most one in so many of the spare runs.
+constexpr std::size_t kSettingShare = 5;
 // So many further changes are tried on top of a plan.
 constexpr std::size_t kAdditions = 8;
 // A harm that depends on a race vanishes with almost any change, and each of those would have to be refuted.
@@ -125,11 +126,13 @@ class RemedySearch {
   }
 
   void try_other_settings() {
-    const Inquiry& inquiry = inquiries_.front();
+    Inquiry& inquiry = inquiries_.front();
     const Evidence evidence(with_tested_causes(inquiry), reruns_.scenario(), *reruns_.result());
-    const std::size_t share = least_left(0) <= kNearlyGone ? kSettingShareIfCured : kSettingShareOtherwise;
-    search_settings(inquiry, path_candidates(reruns_.scenario(), evidence), plans_.spare_runs() / share, plans_,
-                    reruns_);
+    const std::size_t untried = search_settings(inquiry, path_candidates(reruns_.scenario(), evidence),
+                                                plans_.spare_runs() / kSettingShare, plans_, reruns_);
+    if (untried > 0 && !report_.is_cut_short)
+      inquiry.lines.push_back({Line::Type::note, fmt::format("the runs were not enough for {} on its path",
+                                                             counted_noun(untried, "more setting"))});
   }
 
   // The first plan that helps is confirmed at once, so that the user need not wait for the best.

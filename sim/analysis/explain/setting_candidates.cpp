@@ -209,6 +209,8 @@ void describe_alternatives(const Scope& scope, const Parameter& setting, const s
       const Candidate offered = std::exchange(one, change_to(change->second, scope, setting, source));
       one.source = offered.source;
       if (offered.source == Candidate::Source::variant && !offered.name.empty()) one.name = offered.name;
+      if (offered.source == Candidate::Source::variant && setting.type == ParameterType::section)
+        one.detail = offered.detail;
       if (scope.value(setting.path) == "none")
         one.as_cause = fmt::format("the lack of {} {}", setting.path, scope.place);
     }

@@ -26,19 +26,21 @@ class SettingSearch {
   SettingSearch(const Inquiry& inquiry, Plans& plans, Reruns& reruns, std::vector<Candidate> candidates)
       : inquiry_(inquiry), plans_(plans), reruns_(reruns), untried_(std::move(candidates)) {}
 
-  void run(std::size_t runs) {
+  // Returns the number of candidates that no run has had.
+  std::size_t run(std::size_t runs) {
     const std::size_t end = reruns_.runs_left() - runs;
-    while (reruns_.runs_left() > end) {
-      std::vector<Changes> wave;
-      while (wave.size() < std::min(kWave, reruns_.runs_left() - end) && !is_done())
-        if (Changes pool = next_pool(); !pool.empty()) wave.push_back(std::move(pool));
-      if (wave.empty()) return;
-      try_wave(wave, end);
-    }
+    while (reruns_.runs_left() > end && !untried_.empty()) try_wave(next_wave(end), end);
+    if (reruns_.runs_left() > end) try_wave(next_wave(end), end);
+    return untried_.size();
   }
 
  private:
-  bool is_done() const { return untried_.empty() && doubtful_.empty(); }
+  std::vector<Changes> next_wave(std::size_t end) {
+    std::vector<Changes> wave;
+    while (wave.size() < std::min(kWave, reruns_.runs_left() - end) && !(untried_.empty() && doubtful_.empty()))
+      if (Changes pool = next_pool(); !pool.empty()) wave.push_back(std::move(pool));
+    return wave;
+  }
 
   // A lower quantity often does harm, which would hide the gain from another change.
   static bool is_cut(const Candidate& one) { return one.direction == OtherValue::Direction::down; }
@@ -133,15 +135,15 @@ class SettingSearch {
   Plans& plans_;
   Reruns& reruns_;
   std::vector<Candidate> untried_;  // the most promising first
-  std::deque<Changes> doubtful_;    // they get the runs that remain when all have been tried once
+  std::deque<Changes> doubtful_;    // they get one more wave when all have been tried once
 };
 
 }  // namespace
 
-void search_settings(const Inquiry& inquiry, std::vector<Candidate> candidates, std::size_t runs, Plans& plans,
-                     Reruns& reruns) {
+std::size_t search_settings(const Inquiry& inquiry, std::vector<Candidate> candidates, std::size_t runs, Plans& plans,
+                            Reruns& reruns) {
   ORRERY_CHECK(runs <= reruns.runs_left(), "a share of the remaining runs");
-  if (inquiry.amount > 0) SettingSearch(inquiry, plans, reruns, std::move(candidates)).run(runs);
+  return inquiry.amount > 0 ? SettingSearch(inquiry, plans, reruns, std::move(candidates)).run(runs) : 0;
 }
 
 void name_spreading_setting(Inquiry& inquiry, Plans& plans, const Reruns& reruns) {

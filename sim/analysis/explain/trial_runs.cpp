@@ -50,7 +50,7 @@ bool go_on(Course& course, const Reruns& reruns) {
   course.loaded = reruns.result(trial.loaded);
   if (course.loaded == nullptr) return false;
   trial.outlook = trials::outlook_of(course.loaded->findings);
-  trial.outlook.has_unfinished_work |= trials::has_uncounted_requests(*course.loaded, reruns.outcome(trial.loaded));
+  trial.outlook.has_open_requests = trials::has_uncounted_requests(*course.loaded, reruns.outcome(trial.loaded));
   const auto next = trials::prolonged(reruns.scenario(), course.timing, trial.outlook, course.loaded->records);
   if (!next || !trial.is_prolonged) return false;
   course.timing = *next;

@@ -230,7 +230,7 @@ Setup setup_of(const Relative& relative, const Scenario& changed, const Scenario
     if (now.end && ends_in_run && *now.end > last) std::tie(calm, last) = std::pair(now.strike, *now.end);
     add_fault(overrides, now, relative, target_in(relative, *entry.fault, changed, original));
   }
-  return {overrides, {calm, last - calm, changed.run_for - scripted_last}};
+  return {overrides, {calm, last - calm, changed.run_for - std::min(last, scripted_last)}};
 }
 
 std::string length_text(const Script& script, double length) {

@@ -57,12 +57,14 @@ bool has_uncounted_requests(const RunResult& result, const RunOutcome& outcome) 
 std::optional<Timing> prolonged(const Scenario& scenario, const Timing& timing, const Outlook& outlook,
                                 std::uint64_t records) {
   ORRERY_CHECK(timing.drain == Duration(), "a step under load");
-  const Timing next{timing.calm, timing.fault, std::max(timing.aftermath * kGrowth, timing.fault * kCollapse)};
-  if (!outlook.is_unrecovered(timing) || next == timing) return std::nullopt;
-  if (outlook.has_growing_queue)
-    return timing.aftermath < timing.fault * kCollapse ? std::optional(next) : std::nullopt;
-  if (timing.aftermath < timing.fault * kGrowth) return next;
-  // Any other harm may end with a timer.
+  const Duration least = outlook.has_open_requests ? timing.loaded() : timing.fault * kCollapse;
+  const Timing next{timing.calm, timing.fault, std::max(timing.aftermath * kGrowth, least)};
+  if (!outlook.has_open_requests) {
+    if (!outlook.is_unrecovered(timing) || next == timing) return std::nullopt;
+    if (timing.aftermath < timing.fault * (outlook.has_growing_queue ? kCollapse : kGrowth)) return next;
+    if (outlook.has_growing_queue) return std::nullopt;
+  }
+  // What is left may end with a timer.
   const double growth = next.length().seconds() / timing.length().seconds();
   if (timing.aftermath >= fuzz::recovery_limit(scenario) || static_cast<double>(records) * growth > kRecordsMax)
     return std::nullopt;
@@ -71,7 +73,7 @@ std::optional<Timing> prolonged(const Scenario& scenario, const Timing& timing, 
 
 std::optional<Timing> drained(const Scenario& scenario, const Timing& timing, const Outlook& outlook) {
   ORRERY_CHECK(timing.drain == Duration(), "a step under load");
-  if (!outlook.has_unfinished_work) return std::nullopt;
+  if (!outlook.has_unfinished_work && !outlook.has_open_requests) return std::nullopt;
   return Timing{timing.calm, timing.fault, timing.aftermath, fuzz::recovery_limit(scenario)};
 }
 

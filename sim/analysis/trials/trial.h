@@ -34,8 +34,9 @@ struct Timing {
 struct Outlook {
   bool has_harm = false;
   bool has_growing_queue = false;
-  bool has_unfinished_work = false;  // that the outcome does not count in full yet
+  bool has_unfinished_work = false;  // of consumers
   bool has_group_down = false;
+  bool has_open_requests = false;  // see has_uncounted_requests()
 
   // A group that a fault without an end has taken down is only that fault.
   bool is_unrecovered(const Timing& timing) const { return has_harm || (has_group_down && timing.fault > Duration()); }
