@@ -71,8 +71,8 @@ auto grade_of(const Plan& plan) {
   const bool never_recovers = std::ranges::any_of(plan.meetings, [](const Meeting& one) {
     return !one.recovers && (one.kind == Meeting::Kind::scripted || one.kind == Meeting::Kind::longer);
   });
-  return std::tuple{plan.holding() == Holding::worsens, plan.decision ? plan.decision->cost : plan.cost, plan.is_fragile(),
-          never_recovers};
+  return std::tuple{plan.holding() == Holding::worsens, plan.decision ? plan.decision->cost : plan.cost,
+                    plan.is_fragile(), never_recovers};
 }
 
 }  // namespace
@@ -104,8 +104,8 @@ bool Plan::is_diagnosed() const { return changes.front().is_diagnosed; }
 bool Plan::has_guess() const { return std::ranges::any_of(changes, &Candidate::is_guess); }
 
 bool Plan::weakens_safeguard() const {
-  return std::ranges::any_of(changes,
-                             [](const Candidate& one) { return one.weakens_safeguard && one.gives_up.empty(); });
+  return std::ranges::any_of(
+      changes, [](const Candidate& one) { return one.weakens_safeguard && (one.is_guess || one.gives_up.empty()); });
 }
 
 Plans::Plans(const std::vector<Inquiry>& inquiries, Reruns& reruns)
@@ -180,7 +180,8 @@ const Plan* Plans::best_of(std::vector<const Plan*> plans) const {
   std::vector<Steps> steps;
   steps.reserve(plans.size());
   for (const Plan* plan : plans) {
-    Steps& mean = steps.emplace_back(family_steps(steps_of(original_, original_, plan->effect), plan->meetings, plan->cost));
+    Steps& mean =
+        steps.emplace_back(family_steps(steps_of(original_, original_, plan->effect), plan->meetings, plan->cost));
     // More machines cost money every day, and a guarantee is missed only later. So each must buy a unit of the harm.
     const bool trades = std::ranges::any_of(plan->changes, [](const Candidate& one) { return !one.gives_up.empty(); });
     if (plan->has_capacity() || trades) mean.at(static_cast<std::size_t>(plan->cost)) += 1;
@@ -188,7 +189,8 @@ const Plan* Plans::best_of(std::vector<const Plan*> plans) const {
   return plans[std::ranges::min(equally_best(steps), {}, [&](std::size_t position) {
     const Plan& plan = *plans[position];
     const RunOutcome& outcome = plan.effect.outcome;
-    return std::tuple(plan.has_capacity(), plan.changes.size(), plan.has_guess(), outcome[Cost::failed], outcome.capacity);
+    return std::tuple(plan.has_capacity(), plan.changes.size(), plan.has_guess(), outcome[Cost::failed],
+                      outcome.capacity);
   })];
 }
 

@@ -43,7 +43,7 @@ struct Plan {
   bool is_variant() const;
   bool is_diagnosed() const;
   bool has_guess() const;
-  // In a way that no declaration puts into words for the price.
+  // By a guess, or in a way that no declaration puts into words for the price.
   bool weakens_safeguard() const;
   bool is_refuted() const { return confirmation && !confirmation->objection.empty(); }
 };
