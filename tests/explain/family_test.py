@@ -198,13 +198,26 @@ class Limits(Judged):
         report = self.json("explain", file, "--limits", "--svg", "map.svg", "--jobs=3")
         maps = report["limits"]["maps"]
         self.assertEqual([one["title"] for one in maps], ["As it is"] + [one["name"] for one in report["remedies"]])
-        for cell in maps[0]["cells"][0] + maps[-1]["cells"][-1]:
+        cells = maps[0]["cells"][0] + maps[-1]["cells"][-1]
+        for cell in [one for one in cells if not one["inferred"]]:
             outcome = self.run_of(file, *options(cell))["outcome"]
             self.assertEqual({key: outcome[key] for key in cell["outcome"]}, cell["outcome"])
         tips = [one.text for one in ElementTree.parse(self.folder / "map.svg").iter() if one.tag.endswith("title")]
         self.assertEqual(len(tips), 1 + 18 * len(maps))
         self.assertIn(maps[0]["cells"][0][1]["option"], tips[2])
         self.assertEqual(report, self.json("explain", file, "--limits", "--jobs=1"))
+
+    def test_a_cell_is_inferred_only_from_two_neighbours(self):
+        file = self.write("slow.yaml", SHOP.replace("count: 2", "service_time: 17ms"))
+        high, usual, low = self.json("explain", file, "--limits", "--causes-only")["limits"]["maps"][0]["cells"]
+        self.assertEqual([cell["inferred"] for cell in high[1:]],
+                         [left["state"] == below["state"] == "never_recovers" for left, below in zip(high, usual[1:])])
+        self.assertFalse(any(cell["inferred"] for cell in [high[0], *usual, low[-1]]))
+
+    def test_an_inferred_cell_has_the_options_that_test_it(self):
+        cell = self.json("explain", *STORM, "--limits", "--causes-only")["limits"]["maps"][0]["cells"][0][3]
+        self.assertEqual((cell["inferred"], cell["state"], cell["outcome"]), (True, "never_recovers", None))
+        self.assertTrue(any(one["ongoing"] for one in self.run_of(*STORM, *options(cell))["findings"]))
 
     def test_a_design_without_harm_or_fault_has_a_map_of_its_load(self):
         file = self.write("calm.yaml", SHOP.partition("faults")[0].replace("count: 2", "service_time: 17ms"))
@@ -216,6 +229,12 @@ class Limits(Judged):
         limits = self.json("explain", file, "--limits", "--causes-only")["limits"]
         self.assertEqual([one["label"] for one in limits["lengths"]], ["no fault", "as scripted"])
         self.assertRegex(limits["headline"], "^The crash .* never ends")
+
+    def test_a_group_that_stays_down_has_not_recovered(self):
+        file = self.write("down.yaml", """{ orrery: 1, title: Down, run_for: 5s, system: { db: { kind: raft, count: 3 } },
+            faults: [{ at: 1s, pause: db-1, for: 1s }, { at: 3s, crash: db }] }""")
+        limits = self.json("explain", file, "--limits", "--causes-only")["limits"]
+        self.assertEqual(limits["headline"], "A script with a pause of 250 ms already does harm that never ends.")
 
     def test_options_that_do_not_fit(self):
         file = self.write("shop.yaml", SHOP)

@@ -88,6 +88,8 @@ struct LimitMap {
     RunOutcome outcome = {};
     Overrides overrides = {};  // as in Line; they include the remedy
     bool has_growing_queue = false;
+    // It was not run, and has no outcome. Its two easier neighbours never recover, or its two harder ones have no harm.
+    bool is_inferred = false;
   };
   std::string title;                          // "As it is", or a remedy's name
   std::vector<std::vector<Cell>> cells = {};  // by load and length

@@ -255,7 +255,8 @@ std::vector<std::string> runners_up(const Plans& plans) {
   std::vector<std::string> texts, helpful;
   for (const Plan* plan : others) {
     const std::string name = name_of(plan->changes);
-    if (chosen.empty() || plan->lead != chosen.front()->lead || plan->changes.size() > 1 || !names.insert(name).second) continue;
+    if (chosen.empty() || plan->lead != chosen.front()->lead || plan->changes.size() > 1 || !names.insert(name).second)
+      continue;
     if (plan->is_fragile())
       texts.push_back(fmt::format("{}: {}", name, holding_text(plan->meetings, plan->cost)));
     else

@@ -33,11 +33,13 @@ Json relatives_json(const Remedy& remedy) {
 
 Json cell_json(const LimitMap::Cell& cell) {
   constexpr std::array kStates{"no_harm", "recovers", "never_recovers", "not_run"};
-  return {{"state", kStates.at(static_cast<std::size_t>(cell.state))},
-          {"costs", cost_labels(cell)},
-          {"outcome", cell.state == LimitMap::Cell::State::not_run ? Json() : to_json(cell.outcome)},
-          {"overrides", overrides_json(cell.overrides)},
-          {"option", trials::option_of(cell.overrides)}};
+  return {
+      {"state", kStates.at(static_cast<std::size_t>(cell.state))},
+      {"costs", cost_labels(cell)},
+      {"inferred", cell.is_inferred},
+      {"outcome", cell.state == LimitMap::Cell::State::not_run || cell.is_inferred ? Json() : to_json(cell.outcome)},
+      {"overrides", overrides_json(cell.overrides)},
+      {"option", trials::option_of(cell.overrides)}};
 }
 
 Json limits_json(const Limits& limits) {

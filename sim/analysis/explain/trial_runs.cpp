@@ -74,6 +74,11 @@ void finish(const Course& course, const Reruns& reruns) {
 
 }  // namespace
 
+std::optional<Overrides> first_step_of(Trial trial, const Reruns& reruns) {
+  const std::optional<Course> course = course_of(trial, reruns);
+  return course ? std::optional(course->step(reruns).overrides) : std::nullopt;
+}
+
 void carry_out(std::span<Trial> all, Reruns& reruns, std::size_t reserve) {
   std::vector<Course> courses;
   for (Trial& trial : all) {

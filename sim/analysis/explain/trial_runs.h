@@ -27,5 +27,7 @@ struct Trial {
 
 // The steps of all trials run side by side, until only `reserve` runs are left.
 void carry_out(std::span<Trial> all, Reruns& reruns, std::size_t reserve = 0);
+// The overrides of the run with which the trial would begin; nothing if its design is not valid.
+std::optional<Overrides> first_step_of(Trial trial, const Reruns& reruns);
 
 }  // namespace orrery::explain

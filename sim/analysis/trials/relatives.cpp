@@ -28,6 +28,8 @@ std::string rounded_span(Duration time) {
 
 bool repeats(const Fault& fault) { return fault.schedule.kind == FaultSchedule::Kind::every; }
 
+bool ends_another(const Fault& fault) { return fault.verb->name == kHealVerb || fault.verb->name == "restart"; }
+
 bool is_slowdown(const Fault& fault) { return fault.verb->name == "slow" && fault.options.number("factor") > 1; }
 
 bool stops_nodes(const Fault& fault) {
@@ -88,7 +90,7 @@ class Timeline {
     const Fault& fault = *entry.fault;
     if (entry.end) {
       if (*entry.end <= run_for_ && fault.verb->takes == nullptr) add_period({entry.strike, *entry.end}, fault);
-    } else if (fault.verb->name == kHealVerb || fault.verb->name == "restart") {
+    } else if (ends_another(fault)) {
       if (endless_ != nullptr) add_period({endless_->strike, entry.strike}, *endless_->fault);
     } else if (fault.verb->lasting && !repeats(fault)) {
       endless_ = &entry;
@@ -190,6 +192,7 @@ Script script_of(const Scenario& scenario, std::uint64_t seed) {
   for (const Timeline::Entry& entry : timeline.entries()) {
     if (script.periods.empty()) nouns.insert(noun_of(*entry.fault->verb));
     script.can_overlap |= !timeline.periods().empty() && entry.strike > timeline.periods().front().begin;
+    script.faults += ends_another(*entry.fault) ? 0 : 1;
     script.has_slowdown |= is_slowdown(*entry.fault);
     script.stops_nodes |= stops_nodes(*entry.fault) && !repeats(*entry.fault);
   }
@@ -235,7 +238,13 @@ Setup setup_of(const Relative& relative, const Scenario& changed, const Scenario
 
 std::string length_text(const Script& script, double length) {
   ORRERY_CHECK(!script.periods.empty(), "a fault with an end");
-  if (script.periods.size() > 1) return fmt::format("faults {:g} times as long", length);
+  if (script.periods.size() > 1) {
+    const std::string factor = length == 0.25  ? "a quarter"
+                               : length == 0.5 ? "half"
+                               : length == 2   ? "twice"
+                                               : fmt::format("{:g} times", length);
+    return fmt::format("faults {} as long", factor);
+  }
   const bool has_vowel = std::string_view("aeiou").find(script.noun.front()) != std::string_view::npos;
   return fmt::format("{} {} of {}", has_vowel ? "an" : "a", script.noun,
                      rounded_span(scaled_time(script.periods.front(), length)));

@@ -15,10 +15,10 @@ namespace orrery::trials {
 // The default is the scenario itself.
 struct Relative {
   std::uint64_t seed_offset = 0;
-  Duration shift = {};  // of all faults and commands
-  double length = 1;    // a factor for all time in which a fault is active; 0 switches the faults off
-  double load = 1;      // a factor
-  double strength = 1;  // a factor for that of each slowdown
+  Duration shift = {};       // of all faults and commands
+  double length = 1;         // a factor for all time in which a fault is active; 0 switches the faults off
+  double load = 1;           // a factor
+  double strength = 1;       // a factor for that of each slowdown
   int instance_offset = 0;   // each named instance gives way to a later one of its group
   bool overlaps = false;     // with a `length`: each fault keeps its start, and so can reach into the next
   bool is_slowdown = false;  // the nodes that would stop or fail are only slow
@@ -36,8 +36,9 @@ struct Script {
   std::vector<Duration> periods;  // the lengths of the periods with a fault that ends
   std::string noun = {};          // of the faults in those periods, or else of all: "pause"; "fault" if they differ
   bool can_overlap = false;       // a fault strikes after another has begun that has an end
+  int faults = 0;                 // without those that only end another
   bool has_slowdown = false;
-  bool stops_nodes = false;       // or makes them fail
+  bool stops_nodes = false;  // or makes them fail
 };
 // `seed` decides the times that are drawn.
 Script script_of(const Scenario& scenario, std::uint64_t seed);

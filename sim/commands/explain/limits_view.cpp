@@ -33,6 +33,7 @@ const CellLook& look_of(const LimitMap::Cell& cell) { return kCellLooks.at(stati
 
 // The mark, and then a line for each cost.
 std::vector<std::string> cell_lines(const LimitMap::Cell& cell) {
+  if (cell.is_inferred) return {fmt::format("({})", look_of(cell).mark)};
   std::vector<std::string> lines = explain::cost_labels(cell);
   if (lines.empty()) return {std::string(look_of(cell).mark)};
   lines.front().insert(0, fmt::format("{} ", look_of(cell).mark));
@@ -48,14 +49,16 @@ std::size_t lines_in(const std::vector<LimitMap::Cell>& row) {
 }
 
 std::string legend_text(const Limits& limits) {
+  std::vector<const LimitMap::Cell*> cells;
+  for (const LimitMap& map : limits.maps)
+    for (const std::vector<LimitMap::Cell>& row : map.cells)
+      for (const LimitMap::Cell& cell : row) cells.push_back(&cell);
   std::vector<std::string> entries;
-  for (const CellLook& look : kCellLooks) {
-    bool is_used = false;
-    for (const LimitMap& map : limits.maps)
-      for (const std::vector<LimitMap::Cell>& row : map.cells)
-        is_used |= std::ranges::any_of(row, [&](const LimitMap::Cell& cell) { return &look_of(cell) == &look; });
-    if (is_used) entries.push_back(fmt::format("{} {}", look.mark, look.meaning));
-  }
+  for (const CellLook& look : kCellLooks)
+    if (std::ranges::any_of(cells, [&](const LimitMap::Cell* cell) { return &look_of(*cell) == &look; }))
+      entries.push_back(fmt::format("{} {}", look.mark, look.meaning));
+  if (std::ranges::any_of(cells, &LimitMap::Cell::is_inferred))
+    entries.emplace_back("( ) inferred from its neighbours");
   return fmt::to_string(fmt::join(entries, "; "));
 }
 
