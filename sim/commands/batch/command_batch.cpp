@@ -47,9 +47,8 @@ std::string progress_text(const Progress& progress, double seconds) {
   std::string text = fmt::format("{} of {} runs", progress.done, progress.total);
   if (progress.done > 0 && seconds > 0) {
     const double rate = static_cast<double>(progress.done) / seconds;
-    const auto left = static_cast<std::int64_t>(static_cast<double>(progress.total - progress.done) / rate) + 1;
-    text += fmt::format(", {:.{}f} per second, {} left", rate, rate < 10 ? 1 : 0,
-                        left < 120 ? fmt::format("{} s", left) : fmt::format("{} min", (left + 59) / 60));
+    text += fmt::format(", {:.{}f} per second, {}", rate, rate < 10 ? 1 : 0,
+                        time_left_text(progress.total - progress.done, rate));
   }
   if (progress.broken > 0) text += fmt::format(", {} aborted", progress.broken);
   return text;

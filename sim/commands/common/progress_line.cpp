@@ -4,7 +4,10 @@
 
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "commands/common/console.h"
+#include "core/check.h"
 
 namespace orrery::cli {
 
@@ -38,6 +41,12 @@ void ProgressLine::clear() { erase_progress_line(); }
 bool ProgressLine::is_in_use() { return progress_lines_in_use > 0; }
 
 void ProgressLine::silence_all() { are_progress_lines_silenced = true; }
+
+std::string time_left_text(std::uint64_t runs_left, double rate) {
+  ORRERY_CHECK(rate > 0, "a search that makes progress");
+  const auto left = static_cast<std::int64_t>(static_cast<double>(runs_left) / rate) + 1;
+  return left < 120 ? fmt::format("{} s left", left) : fmt::format("{} min left", (left + 59) / 60);
+}
 
 void SimulatedShare::on_batch(const RecordBatch& batch) {
   if (batch.records.empty() || length_ <= Duration()) return;

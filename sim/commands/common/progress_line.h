@@ -3,6 +3,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <string>
 
@@ -39,6 +40,9 @@ class ProgressLine {
   Clock::time_point told_ = began_;
   bool has_told_ = false;
 };
+
+// "40 s left", "3 min left". The rate is in runs per second, and must be positive.
+std::string time_left_text(std::uint64_t runs_left, double rate);
 
 // Lets the process that waits for a run show how far it has come (dispatch/run_progress.h).
 class SimulatedShare final : public Sink {

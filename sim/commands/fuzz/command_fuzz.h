@@ -37,7 +37,7 @@ struct FuzzOptions : FailureOptions {
 [[gnu::weak]] ExitCode fuzz_scenario(const FuzzOptions& options);
 
 inline constexpr const char* kFuzzExamples = R"(Examples:
-  orrery fuzz cqrs/write-and-publish --drop-faults    finds the dual write without being told where to crash
+  orrery fuzz cqrs/write-and-publish --drop-faults --runs 25   finds the dual write without a scripted crash
   orrery fuzz my-design.yaml --for 10min --junit fuzz.xml
   orrery fuzz my-design.yaml --kinds crash,partition --runs 5000 --launcher slurm
 

@@ -41,6 +41,7 @@ void FuzzOutput::show_search(const fuzz::Report& report, std::uint64_t total) {
     std::string text =
         total == 0 ? fmt::format("{} runs in {:.0f} s", runs, seconds) : fmt::format("{} of {} runs", runs, total);
     text += fmt::format(", {:.1f} per second, {} failed", static_cast<double>(runs) / seconds, report.failed_runs());
+    if (runs > 0 && total > runs) text += ", " + time_left_text(total - runs, static_cast<double>(runs) / seconds);
     for (const fuzz::VariantReport& variant : report.variants)
       if (!variant.failures.empty())
         return fmt::format("{} ({}{})", text, variant.failures.front().failure.name, failures > 1 ? " ..." : "");

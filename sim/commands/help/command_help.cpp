@@ -52,7 +52,8 @@ To run many times
   orrery explain ambassador/slow-replica            which fault did the harm, and which patterns help
   orrery weak-points composed/online-boutique       which failures spread further than they should
   orrery run leader-election/hostile --seeds 1..99  which seeds fail, and how to reproduce them
-  orrery fuzz cqrs/write-and-publish --drop-faults  find what breaks a design, as a small scenario
+  orrery fuzz cqrs/write-and-publish --drop-faults --runs 25
+                                                    find what breaks a design, as a small scenario
   orrery batch leader-election/leader-crash --vary system.server.count=3,5,7
                                                     compare values, with confidence intervals and a report
   orrery batch experiments/election-timeouts        repeat an experiment of the Raft paper

@@ -149,8 +149,12 @@ ExitCode weak_points_command(const WeakPointsOptions& options) {
   request.jobs = options.jobs == 0 ? available_processors() : options.jobs;
   request.is_cancelled = output::is_interrupted;
   request.on_progress = [&](const weak_points::Report& so_far) {
-    progress.tell([&](double) {
-      if (!options.progress) return fmt::format("run {} of at least {}", so_far.runs, so_far.planned);
+    progress.tell([&](double seconds) {
+      const std::size_t left = so_far.planned - std::min(so_far.planned, so_far.runs);
+      if (!options.progress)
+        return fmt::format(
+            "run {} of at least {}{}", so_far.runs, so_far.planned,
+            so_far.runs == 0 ? "" : ", at least " + time_left_text(left, static_cast<double>(so_far.runs) / seconds));
       return dump_json(
           {{"runs", so_far.runs}, {"planned", so_far.planned}, {"report", weak_points::report_json(so_far)}});
     });
