@@ -216,6 +216,8 @@ std::vector<Blame> Attribution::blame(std::span<const Case> cases, std::span<con
                                       Harm harm) const {
   std::vector<Evidence> encounters;
   std::vector<Blame> blames;
+  encounters.reserve(cases.size());
+  blames.reserve(cases.size());
   for (const Case& one : cases) {
     encounters.push_back(root_of(one.evidence));
     Blame& blame = blames.emplace_back(conclusive(encounters.back(), faults_));

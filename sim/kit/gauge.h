@@ -20,6 +20,7 @@ class Gauge {
   }
   // Counts the time up to `when`: the figures below are of the time counted.
   void advance(Instant when) {
+    if (when == since_) return;
     const Instant from = std::clamp(since_, window_.begin, window_.end);
     const Duration held = std::clamp(when, window_.begin, window_.end) - from;
     since_ = when;

@@ -444,7 +444,7 @@ class Caller {
   SetMode mode_told_ = SetMode::normal;
   bool is_retired_ = false;
 
-  Slab<Open, 4> open_;       // most callers have a call or two under way
+  Slab<Open, 2> open_;       // most callers have a call or two under way
   std::uint32_t slots_ = 0;  // every slot in use is below
   std::size_t in_flight_ = 0;
   std::int64_t tries_under_way_ = 0;

@@ -154,8 +154,8 @@ class StepRunner final : private CallOwner {
   StepOwner& owner_;
   CallerSet callers_;
   std::vector<NodeId> targets_;  // by call
-  Slab<Running, 8> jobs_;
-  Slab<Frame, 16> frames_;
+  Slab<Running, 2> jobs_;
+  Slab<Frame, 4> frames_;
   FlatTable<std::uint32_t> timed_;              // the frames of work and delays, by timer
   Ring<std::uint32_t> maybe_idle_, resumable_;  // jobs
 };

@@ -181,7 +181,7 @@ class Service : public Node, private StepOwner {
   };
   Ring<Unanswered> unanswered_;
   StepRunner steps_;
-  Slab<Request, 8> requests_;
+  Slab<Request, 2> requests_;  // most instances of a large group hold one or two
   std::int64_t in_flight_ = 0;
 };
 
