@@ -18,7 +18,7 @@ class LogHolds {
  public:
   // What can make a node read a log from its start again.
   using Hazards = unsigned;
-  static constexpr Hazards kRestart = 1, kDiskLoss = 2, kCommand = 4;
+  static constexpr Hazards kRestart = 1, kDiskLoss = 2, kCommand = 4, kAnyHazard = kRestart | kDiskLoss | kCommand;
 
   using Log = std::pair<NodeId, std::int64_t>;  // the first node of its group, and the partition
   struct Hold {

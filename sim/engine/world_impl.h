@@ -41,7 +41,7 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
     log_.add_load(sample, node, now());
   }
   void set_tap(std::function<void(const Record&)> tap) override {
-    expect_everywhere(kRestart | kDiskLoss | kCommand);  // a tap can add any fault
+    expect_everywhere(kAnyHazard);  // a tap can add any fault
     log_.set_tap(std::move(tap));
   }
   void set_witness(Witness& witness) override;

@@ -3,6 +3,7 @@
 #include <poll.h>
 #include <sched.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -29,8 +30,9 @@
 #include "run/child_process.h"
 #include "text/json.h"
 
-// Defined only in a build that records a profile (targets.cmake). It runs at exit(), but not at _exit().
+// Defined only in a build that records a profile (targets.cmake). They run at exit(), but not at _exit().
 [[gnu::weak]] void write_profile() __asm__("__gcov_dump");
+[[gnu::weak]] int write_clang_profile() __asm__("__llvm_profile_dump");
 
 namespace orrery {
 
@@ -64,11 +66,13 @@ tl::expected<Json, std::string> carry_out(const JsonBody& body) try { return bod
   check_failed(fmt::format("no exception, found '{}'", error.what()), __FILE__, __LINE__);
 }
 
-constexpr int kNeedsEngineExit = 75;
+// With these codes, a child asks for its run to be started again in another process.
+constexpr int kNeedsEngineExit = 75, kOtherStartExit = 76;
 // A shared child takes no further run after this much CPU time, so limits on its process still apply to one run.
 constexpr std::clock_t kSharedTime = CLOCKS_PER_SEC / 10;
 
 int socket_to_parent = -1;
+bool is_copy_of_start = false;  // see share_start()
 
 void (*launch_observer)(const LaunchProgress&) = nullptr;
 LaunchProgress launch_progress;
@@ -80,7 +84,7 @@ void wait_for_any(std::vector<pollfd>& pipes) {
   ::poll(pipes.data(), pipes.size(), launch_observer != nullptr ? kObserveEveryMs : -1);
 }
 
-// Writes the result as one line. The line is ended only if the child waits for the number of another run.
+// Writes the result as one line. The line is ended only if a process then waits for the number of another run.
 [[noreturn]] void run_child(JsonBody body, int socket, const JsonBodyOf* more) {
   launch_observer = nullptr;
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -94,9 +98,10 @@ void wait_for_any(std::vector<pollfd>& pipes) {
     json[result ? "result" : "error"] = result ? *std::move(result) : Json(result.error());
     const bool goes_on = more != nullptr && result && std::clock() < kSharedTime;
     const bool told = std::fflush(stdout) == 0;
-    const bool sent = write_all(socket, dump_json(json) + (goes_on ? "\n" : ""));
+    const bool sent = write_all(socket, dump_json(json) + (goes_on || is_copy_of_start ? "\n" : ""));
     if (goes_on && ::recv(socket, &number, sizeof number, MSG_WAITALL) == sizeof number) continue;
     if (write_profile != nullptr) write_profile();
+    if (write_clang_profile != nullptr) write_clang_profile();
     // No destructors and no second flush of what the parent had buffered.
     ::_exit(told && sent ? 0 : 1);
   }
@@ -123,6 +128,24 @@ tl::expected<Json, RunError> understand(const std::string& text, int status) {
   return std::move(json["result"]);
 }
 
+int wait_for(pid_t child) {
+  int status = 0;
+  while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
+  }
+  return status;
+}
+
+// The parent only knows this process, so it ends in the same way as its copy.
+[[noreturn]] void end_like(int status) {
+  if (WIFSIGNALED(status)) {
+    const rlimit no_core{};
+    ::setrlimit(RLIMIT_CORE, &no_core);
+    std::signal(WTERMSIG(status), SIG_DFL);
+    std::raise(WTERMSIG(status));
+  }
+  ::_exit(WEXITSTATUS(status));
+}
+
 // A run in a child process, and what it has written so far.
 struct Running {
   pid_t child = -1;
@@ -138,10 +161,7 @@ struct Running {
   // Blocks until the child has ended; its output must have been read.
   int wait() {
     ::close(pipe);
-    int status = 0;
-    while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
-    }
-    return status;
+    return wait_for(child);
   }
 };
 
@@ -181,8 +201,7 @@ class Children {
  public:
   using Outcomes = std::map<std::size_t, tl::expected<Json, RunError>>;
 
-  Children(const JsonBodyOf& body_of, Processes processes)
-      : body_of_(body_of), shares_(processes == Processes::shared) {}
+  Children(const JsonBodyOf& body_of, Processes processes) : body_of_(body_of), processes_(processes) {}
   Children(const Children&) = delete;
   Children& operator=(const Children&) = delete;
   ~Children() {
@@ -195,13 +214,14 @@ class Children {
   void begin(std::size_t number, Outcomes& over) {
     for (; !waiting_.empty(); waiting_.pop_back()) {
       Running& one = waiting_.back();
-      if (shares_ && ::send(one.pipe, &number, sizeof number, MSG_NOSIGNAL) == sizeof number) {
+      if (processes_ != Processes::one_each &&
+          ::send(one.pipe, &number, sizeof number, MSG_NOSIGNAL) == sizeof number) {
         running_.emplace(number, Running{one.child, one.pipe, {}});
         return waiting_.pop_back();
       }
       one.kill();
     }
-    if (auto one = start(body_of_(number), shares_ ? &body_of_ : nullptr))
+    if (auto one = start(body_of_(number), processes_ == Processes::shared ? &body_of_ : nullptr))
       running_.emplace(number, *std::move(one));
     else
       over.emplace(number, tl::unexpected(one.error()));
@@ -227,8 +247,9 @@ class Children {
       if (pipes[at].revents == 0 || !read_some(running_.at(numbers[at]))) continue;
       Running one = std::move(running_.extract(numbers[at]).mapped());
       const int status = one.is_waiting() ? 0 : one.wait();
-      if (WIFEXITED(status) && WEXITSTATUS(status) == kNeedsEngineExit) {
-        shares_ = false;
+      if (const int code = WIFEXITED(status) ? WEXITSTATUS(status) : 0;
+          code == kNeedsEngineExit || code == kOtherStartExit) {
+        if (code == kNeedsEngineExit) processes_ = Processes::one_each;
         begin(numbers[at], over);
         continue;
       }
@@ -239,12 +260,29 @@ class Children {
 
  private:
   const JsonBodyOf& body_of_;
-  bool shares_;
+  Processes processes_;
   std::map<std::size_t, Running> running_;
   std::vector<Running> waiting_;  // for another run
 };
 
 }  // namespace
+
+std::size_t share_start(std::size_t own, const std::function<bool(std::size_t number)>& has_same_start) {
+  ORRERY_CHECK(socket_to_parent >= 0 && !is_copy_of_start, "a body that shares its start once");
+  for (std::size_t number = own;;) {
+    const pid_t copy = ::fork();
+    // Without room for a copy, this process finishes the run itself.
+    if (copy < 0) return number;
+    if (copy == 0) {
+      ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+      is_copy_of_start = true;
+      return number;
+    }
+    if (const int status = wait_for(copy); status != 0) end_like(status);
+    if (::recv(socket_to_parent, &number, sizeof number, MSG_WAITALL) != sizeof number) ::_exit(0);
+    if (!has_same_start(number)) ::_exit(kOtherStartExit);
+  }
+}
 
 Json await_turn_json() {
   Running parent{-1, socket_to_parent, {}};

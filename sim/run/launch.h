@@ -43,10 +43,15 @@ enum class Telling { in_order, at_once, in_turns };
 // shared: a child carries out several short runs, which saves most of their cost. It calls its own copy of `body_of`,
 // which must therefore depend only on the number. A body may be started twice, so it must write nothing: after the
 // first run that needs SimGrid's engine, that run and all later ones get a process each.
-enum class Processes { one_each, shared };
+// forked: the bodies may call share_start().
+enum class Processes { one_each, shared, forked };
 void launch_all(std::size_t count, unsigned jobs, const BodyOf& body_of, const TellRun& tell,
                 Telling telling = Telling::in_order, bool (*is_cancelled)() = nullptr,
                 Processes processes = Processes::one_each);
+
+// For a body of Processes::forked. Its process waits here, and each run that has the same start goes on in a copy of
+// it. Returns the number of the run that this copy must finish. That is always `own` in the browser.
+std::size_t share_start(std::size_t own, const std::function<bool(std::size_t number)>& has_same_start);
 
 // Blocks a body until `tell` has had all earlier results, and returns their variants and stories. Not in the browser.
 std::vector<RunResult> await_turn();

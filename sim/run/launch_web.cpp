@@ -50,6 +50,8 @@ void launch_all_json(std::size_t count, const std::function<JsonBody(std::size_t
     if (!tell(number, launch_json(body_of(number)))) return;
 }
 
+std::size_t share_start(std::size_t own, const std::function<bool(std::size_t)>&) { return own; }
+
 // Runs never overlap here, so no run has to wait.
 nlohmann::ordered_json await_turn_json() { return nlohmann::ordered_json::array(); }
 

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "core/check.h"
+#include "core/log_holds.h"
 #include "engine/platform.h"
 #include "engine/simgrid_module.h"
 #include "engine/world.h"
@@ -179,6 +180,20 @@ std::string errors_of(const FaultInjector& injector, const Scenario& scenario) {
   return errors;
 }
 
+// It must be scheduled before the faults, so that it comes first at their instant.
+void await_last_fault(const Scenario& scenario, const RunRequest& request, FaultPlan& plan, World& world,
+                      std::string& error) {
+  ORRERY_CHECK(!scenario.faults.empty() && !request.tells_story, "a last fault, which no story has yet described");
+  const std::size_t last = scenario.faults.size() - 1;
+  dynamic_cast<LogHolds&>(world).expect_everywhere(LogHolds::kAnyHazard);
+  world.schedule(plan.times.of(last).strike, [&, last] {
+    error = request.before_last_fault();
+    if (!error.empty()) return world.stop();
+    ORRERY_CHECK(scenario.faults.at(last).id == plan.faults[last].id, "a fault that keeps its id");
+    plan.faults[last] = scenario.faults[last];
+  });
+}
+
 // Counts what passes.
 class RecordCount final : public Sink {
  public:
@@ -264,13 +279,13 @@ class Judgement {
     if (detail < RunDetail::findings) story_.tell_only_warnings();
   }
 
-  void attach(World& world, Story* shared) {
+  void attach(World& world, const RunRequest& request) {
     world.add_sink(metrics_);
     if (detail_ != RunDetail::verdict) world.add_sink(links_);
     world.add_sink(expectations_);
-    if (shared != nullptr && detail_ >= RunDetail::findings)
-      shared->add_listener([this](const StoryLine& line) { keep(line); });
-    else
+    if (request.story != nullptr && detail_ >= RunDetail::findings)
+      request.story->add_listener([this](const StoryLine& line) { keep(line); });
+    else if (request.tells_story)
       world.add_sink(story_);
     world.add_sink(invariants_);
     if (detail_ == RunDetail::all) world.add_sink(breakers_);
@@ -370,7 +385,7 @@ std::string find_platform_error(const Scenario& scenario) {
 }
 
 tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, const RunRequest& request) try {
-  const auto plan = plan_faults(scenario, request.seed, request.until.value_or(Instant::max()));
+  auto plan = plan_faults(scenario, request.seed, request.until.value_or(Instant::max()));
   if (!plan) return tl::unexpected(error_in(scenario, plan.error()));
   const bool names_hosts = std::any_of(scenario.placements.begin(), scenario.placements.end(),
                                        [](const Scenario::Placement& placement) { return !placement.host.empty(); });
@@ -403,7 +418,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   std::unique_ptr<Judgement> judgement;
   if (request.measures) {
     judgement = std::make_unique<Judgement>(scenario, plan->times, request.outline, request.detail);
-    judgement->attach(world, request.story);
+    judgement->attach(world, request);
     for (Sink* sink : request.sinks)
       if (auto* reader = dynamic_cast<InvariantReader*>(sink)) reader->read(judgement->invariants());
   }
@@ -415,6 +430,8 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   limit_connections(scenario, world);
   if (std::ranges::any_of(scenario.groups, deployment::is_supervised, &Group::values))
     plane = std::make_unique<supervisor::ControlPlane>(scenario, system, world);
+  std::string last_fault_error;
+  if (request.before_last_fault) await_last_fault(scenario, request, *plan, world, last_fault_error);
   // What hit nothing is told at its place in the story. A run without one of its faults would prove too much, so it
   // ends; a rejected admin command is part of what happened.
   FaultInjector injector(world, plan->faults, plan->times, [&] {
@@ -427,7 +444,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   if (request.before_run) request.before_run(world, injector);
   const RunEnd end = world.run();
   if (!end.error.empty()) return tl::unexpected(error_in(scenario, end.error, {}, place_of(scenario, end.node)));
-  if (std::string errors = link_names.errors() + errors_of(injector, scenario); !errors.empty())
+  if (std::string errors = last_fault_error + link_names.errors() + errors_of(injector, scenario); !errors.empty())
     return tl::unexpected(std::move(errors));
 
   RunResult result;

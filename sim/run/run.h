@@ -45,6 +45,10 @@ struct RunRequest {
   std::function<void(World&, FaultInjector&)> before_run = {};
   // A Story of Weight::story that one of `sinks` feeds. The result takes its lines, instead of deriving them again.
   Story* story = nullptr;
+  bool tells_story = true;  // false: the result has no story, not even its warnings
+  // For runs that differ only in the scenario's last fault, and so can share their start. Just before that fault is
+  // due, this is called. It may put another one with the same id and times in its place, or end the run with an error.
+  std::function<std::string()> before_last_fault = {};
 };
 
 // What is wrong with the scenario's platform file as SimGrid sees it, or with the hosts that nodes are to live on, as

@@ -154,6 +154,29 @@ TEST_CASE("short runs share a process until one needs an engine, and a run that 
   CHECK(std::set(processes.begin(), processes.end()).size() == 5);
 }
 
+TEST_CASE("runs with the same start go on from copies of one process, and a copy that dies is the only one lost") {
+  const std::vector starts{'a', 'a', 'a', 'a', 'b', 'b'};
+  std::vector<std::string> told;
+  launch_all(
+      starts.size(), 1,
+      [&](std::size_t own) -> RunBody {
+        return [&, own] {
+          std::string path = "from " + std::to_string(own);
+          const std::size_t number = share_start(own, [&](std::size_t next) { return starts[next] == starts[own]; });
+          if (number == 2) end_by(SIGSEGV);
+          path += " to " + std::to_string(number);
+          return named(path);
+        };
+      },
+      [&](std::size_t, const tl::expected<RunResult, RunError>& result) {
+        told.push_back(result ? result->scenario : result.error().signal == SIGSEGV ? "died" : result.error().text);
+        return true;
+      },
+      Telling::in_order, nullptr, Processes::forked);
+  CHECK(told ==
+        std::vector<std::string>{"from 0 to 0", "from 0 to 1", "died", "from 3 to 3", "from 4 to 4", "from 4 to 5"});
+}
+
 TEST_CASE("of many runs one that dies takes no other with it, and whoever has heard enough hears no more") {
   std::vector<bool> told;
   launch_all(

@@ -92,9 +92,8 @@ RunBody Reruns::body_of(const Rerun& rerun) const {
     request.seed = report_.seed + rerun.seed_offset;
     request.outline = &outline;
     if (changed.run_for <= kWriteHistoryMax) request.detail = RunDetail::findings;
-    auto result = run_scenario(changed, request);
-    if (result) result->story.clear();
-    return result;
+    request.tells_story = false;
+    return run_scenario(changed, request);
   };
 }
 

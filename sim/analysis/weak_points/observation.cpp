@@ -106,15 +106,16 @@ void from_json(const nlohmann::ordered_json& json, ObservedRun& observed) {
 }
 
 tl::expected<ObservedRun, std::string> observed_run(const Scenario& scenario, std::uint64_t seed, const Timing& timing,
-                                                    bool is_pilot) {
+                                                    bool is_pilot, std::function<std::string()> before_fault) {
   TallySink tallies(system_of(scenario.groups.front().values), timing, is_pilot);
   RunRequest request;
   request.seed = seed;
   request.sinks = {&tallies};
   request.detail = is_pilot ? RunDetail::verdict : RunDetail::findings;
+  request.tells_story = false;
+  request.before_last_fault = std::move(before_fault);
   auto result = run_scenario(scenario, request);
   if (!result) return tl::unexpected(result.error());
-  result->story.clear();  // it is long, and nobody reads it
   return tallies.observed(*std::move(result));
 }
 

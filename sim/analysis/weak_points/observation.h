@@ -1,6 +1,7 @@
 // One run, reduced to its outcome, its findings and a tally for each operation of each client.
 #pragma once
 
+#include <functional>
 #include <map>
 
 #include <tl/expected.hpp>
@@ -39,9 +40,11 @@ struct Observation {
   std::vector<std::int64_t> calls = {};  // that each node received during the fault
 };
 
-// The body of a child process. A pilot run ends early, once it has seen enough requests.
+// The body of a child process. A pilot run ends early, once it has seen enough requests. `before_fault` is
+// RunRequest::before_last_fault.
 tl::expected<ObservedRun, std::string> observed_run(const Scenario& scenario, std::uint64_t seed, const Timing& timing,
-                                                    bool is_pilot = false);
+                                                    bool is_pilot = false,
+                                                    std::function<std::string()> before_fault = {});
 Observation observation_of(const Scenario& scenario, ObservedRun observed);
 
 }  // namespace orrery::weak_points

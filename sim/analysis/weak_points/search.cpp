@@ -141,16 +141,43 @@ class Search {
   }
 
   // The child loads the scenario, so the parent holds only one.
+  tl::expected<Scenario, std::string> scenario_of(const Trial& trial) const {
+    const Timing& timing = trial.setup.timing;
+    auto changed = load(trial.cell ? fault_overrides(scenario_, probe_of(*trial.cell, trial.moment), timing)
+                                   : calm_overrides(scenario_, timing));
+    if (!changed) return tl::unexpected(changed.error().str());
+    if (std::string why = trial.cell ? why_pointless(*changed) : ""; !why.empty())
+      return tl::unexpected(std::move(why));
+    return *std::move(changed);
+  }
+
   ChildBody<ObservedRun> body_of(const Trial& trial, bool is_pilot = false) const {
-    return [this, trial, is_pilot]() -> tl::expected<ObservedRun, std::string> {
-      const Timing& timing = trial.setup.timing;
-      const auto changed = load(trial.cell ? fault_overrides(scenario_, probe_of(*trial.cell, trial.moment), timing)
-                                           : calm_overrides(scenario_, timing));
-      if (!changed) return tl::unexpected(changed.error().str());
-      if (std::string why = trial.cell ? why_pointless(*changed) : ""; !why.empty())
-        return tl::unexpected(std::move(why));
-      return observed_run(*changed, trial.setup.seed, timing, is_pilot);
+    return [this, trial, is_pilot] {
+      return scenario_of(trial).and_then([&](const Scenario& changed) {
+        return observed_run(changed, trial.setup.seed, trial.setup.timing, is_pilot);
+      });
     };
+  }
+
+  // Such trials with the same setup are one run until their faults strike. A rollout needs spare nodes from the start,
+  // and a program's process cannot be copied.
+  bool can_share_start(const Trial& trial) const {
+    return trial.cell && !is_rollout(report_.cells[*trial.cell].stress) &&
+           std::ranges::none_of(scenario_.groups, [](const Group& group) { return is_program(*group.kind); });
+  }
+
+  tl::expected<ObservedRun, std::string> run_from_shared_start(std::span<const Trial> trials, std::size_t own) const {
+    const Setup& setup = trials[own].setup;
+    auto changed = scenario_of(trials[own]);
+    if (!changed) return tl::unexpected(changed.error());
+    return observed_run(*changed, setup.seed, setup.timing, false, [&] {
+      const std::size_t number = share_start(
+          own, [&](std::size_t next) { return can_share_start(trials[next]) && trials[next].setup == setup; });
+      if (number == own) return std::string();
+      const auto other = scenario_of(trials[number]);
+      if (other) changed->faults.back() = other->faults.back();
+      return other ? std::string() : other.error();
+    });
   }
 
   void run_pilot() {
@@ -259,8 +286,13 @@ class Search {
       tell_progress();
       return !error_;
     };
-    launch_all_as<ObservedRun>(trials.size(), [&](std::size_t number) { return body_of(trials[number]); }, take_next,
-                               {.jobs = request_.jobs, .is_cancelled = request_.is_cancelled});
+    const auto body = [&](std::size_t number) -> ChildBody<ObservedRun> {
+      if (!can_share_start(trials[number])) return body_of(trials[number]);
+      return [&, number] { return run_from_shared_start(trials, number); };
+    };
+    launch_all_as<ObservedRun>(
+        trials.size(), body, take_next,
+        {.jobs = request_.jobs, .is_cancelled = request_.is_cancelled, .processes = Processes::forked});
   }
 
   void take(const Trial& trial, Result result) {
