@@ -37,6 +37,21 @@ TEST_CASE("the scenario itself is the relative without changes") {
   CHECK(options_for("{ id: a, at: 1s..9s, crash: api-1, for: 2s }, { at: a.end + 1s, pause: api }", {}).empty());
 }
 
+TEST_CASE("a relative stops soon after the time in which the user's run has recovered") {
+  const Timing timing{10_s, 1_s, 100_s};
+  RunFinding harm{.kind = Harm::failed_requests, .source = RunFinding::Source::requests, .amount = 50, .total = 100};
+  CHECK(!recovery_of({&harm, 1}, timing));
+  harm.episodes = {{Instant::at(10_s), Instant::at(20_s)}};
+  CHECK(recovery_of({&harm, 1}, timing) == 9_s);
+  harm.is_ongoing = true;
+  CHECK(!recovery_of({&harm, 1}, timing));
+
+  CHECK(until_recovery(timing, 9_s).aftermath == 36_s);
+  CHECK(until_recovery(timing, 0_s).aftermath == 25_s);
+  CHECK(until_recovery({10_s, 8_s, 100_s}, 0_s).aftermath == 32_s);
+  CHECK(until_recovery(timing, 60_s).aftermath == 100_s);
+}
+
 TEST_CASE("a longer fault keeps the order of the faults and the aftermath") {
   CHECK(options_for("{ id: a, during: 10s..12s, pause: api }, { id: b, at: 30s, kill: api-1 }", {.length = 4}) ==
         "--set faults.a.during=10s..18s --set faults.b.at=36s --set run_for=66s");

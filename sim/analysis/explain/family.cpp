@@ -59,7 +59,12 @@ const Fault* fault_to_aim(const Inquiry& inquiry, const Scenario& scenario) {
 }  // namespace
 
 Family::Family(const std::vector<Inquiry>& inquiries, Reruns& reruns)
-    : inquiries_(inquiries), reruns_(reruns), script_(trials::script_of(reruns.scenario(), reruns.seed())) {}
+    : inquiries_(inquiries),
+      reruns_(reruns),
+      script_(trials::script_of(reruns.scenario(), reruns.seed())),
+      recovery_(trials::recovery_of(reruns.result()->findings,
+                                    trials::setup_of({}, reruns.scenario(), reruns.scenario(), reruns.seed()).timing)) {
+}
 
 std::vector<Family::Member> Family::harder_members() const {
   const bool has_load = !trials::load_text(reruns_.scenario(), 1).empty();
@@ -112,14 +117,20 @@ Meeting Family::meeting_of(const Member& member, const Trial& first, const Trial
   return meeting;
 }
 
+// The user's own fault keeps the whole run, in which a remedy can show a late harm of its own.
+std::optional<Duration> Family::recovery_for(const Member& member, std::size_t lead) const {
+  const bool may_shorten = member.kind != Meeting::Kind::scripted && trials::can_end(inquiries_.at(lead).finding);
+  return may_shorten ? recovery_ : std::nullopt;
+}
+
 // The remedy's trial sets the length of both runs. The design goes on alone only while that could change the
 // comparison.
 void Family::meet(const Overrides& design, std::size_t lead, const std::vector<Member>& members,
                   std::vector<Meeting>& meetings) {
   std::vector<Trial> pairs;
   for (const Member& member : members) {
-    pairs.push_back({.relative = member.relative, .is_prolonged = false});
-    pairs.push_back({design, member.relative});
+    pairs.push_back({.relative = member.relative, .is_prolonged = false, .recovery = recovery_for(member, lead)});
+    pairs.push_back({.design = design, .relative = member.relative, .recovery = recovery_for(member, lead)});
   }
   carry_out(pairs, reruns_);
   for (std::size_t i = 0; i < members.size(); ++i) {
@@ -174,7 +185,7 @@ void Family::meet_by_chance(const Overrides& design, std::size_t lead, std::vect
   for (std::uint64_t number = 3; number <= kSeedsMax && std::ranges::count_if(meetings, is_test) < kSeedsNeeded;
        ++number) {
     const Member member = chance_member(number);
-    Trial untreated{.relative = member.relative, .is_prolonged = false};
+    Trial untreated{.relative = member.relative, .is_prolonged = false, .recovery = recovery_for(member, lead)};
     carry_out({&untreated, 1}, reruns_);
     if (untreated.result && whole_effect(untreated).findings.at(lead).amount > 0)
       meet(design, lead, {member}, meetings);

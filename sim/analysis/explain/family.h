@@ -31,6 +31,7 @@ class Family {
 
   std::vector<Member> harder_members() const;
   Member chance_member(std::uint64_t number) const;
+  std::optional<Duration> recovery_for(const Member& member, std::size_t lead) const;
   void meet(const Overrides& design, std::size_t lead, const std::vector<Member>& members,
             std::vector<Meeting>& meetings);
   void meet_by_chance(const Overrides& design, std::size_t lead, std::vector<Meeting>& meetings);
@@ -42,6 +43,7 @@ class Family {
   const std::vector<Inquiry>& inquiries_;
   Reruns& reruns_;
   const trials::Script script_;
+  const std::optional<Duration> recovery_;  // in the user's run
 };
 
 }  // namespace orrery::explain

@@ -32,7 +32,12 @@ std::optional<Course> course_of(Trial& trial, const Reruns& reruns) {
     return std::nullopt;
   }
   setup.overrides.insert(setup.overrides.begin(), trial.design.begin(), trial.design.end());
-  return Course{&trial, std::move(setup.overrides), trial.timing.value_or(setup.timing)};
+  Course course{&trial, std::move(setup.overrides), trial.timing.value_or(setup.timing)};
+  if (trial.timing || !trial.recovery) return course;
+  course.timing = trials::until_recovery(setup.timing, *trial.recovery);
+  // The times in a scenario can rule out a shorter run.
+  if (!reruns.objection(course.step(reruns)).empty()) course.timing = setup.timing;
+  return course;
 }
 
 void run_steps(const std::vector<Course*>& courses, Reruns& reruns, std::size_t reserve) {

@@ -14,6 +14,7 @@ struct Trial {
   trials::Relative relative = {};
   std::optional<trials::Timing> timing = {};  // of its last step under load; by default it starts with the relative's
   bool is_prolonged = true;                   // otherwise the load ends with the given step
+  std::optional<Duration> recovery = {};      // from the user's fault, if that may shorten the first step
 
   // The rest is filled in.
   Rerun loaded = {}, last = {};          // they differ if the trial has a step without load

@@ -54,6 +54,23 @@ bool has_uncounted_requests(const RunResult& result, const RunOutcome& outcome) 
   return open > std::max<double>(findings::kFewCases, kNoticeableShare * outcome.requests);
 }
 
+std::optional<Duration> recovery_of(std::span<const RunFinding> findings, const Timing& timing) {
+  Instant last = timing.end();
+  for (const RunFinding& finding : findings) {
+    if (!is_in_outcome(finding)) continue;
+    if (finding.is_ongoing || finding.episodes.empty()) return std::nullopt;
+    for (const Episode& episode : finding.episodes) last = std::max(last, episode.last);
+  }
+  return last - timing.end();
+}
+
+// One further step restores the whole aftermath.
+Timing until_recovery(Timing timing, Duration recovery) {
+  const Duration needed = std::max({timing.fault * kGrowth, recovery * kGrowth, timing.aftermath / kGrowth});
+  timing.aftermath = std::min(timing.aftermath, needed);
+  return timing;
+}
+
 std::optional<Timing> prolonged(const Scenario& scenario, const Timing& timing, const Outlook& outlook,
                                 std::uint64_t records) {
   ORRERY_CHECK(timing.drain == Duration(), "a step under load");

@@ -48,6 +48,11 @@ Outlook outlook_of(std::span<const RunFinding> findings);
 // The outcome takes overdue requests as failed. But many others can still be open, as in the backoff of a retry.
 bool has_uncounted_requests(const RunResult& result, const RunOutcome& outcome);
 
+// How long after the end of the last fault the harms were over; nothing if one has not ended, or has no known end.
+std::optional<Duration> recovery_of(std::span<const RunFinding> findings, const Timing& timing);
+// A first step for a fault like one from which the system has recovered in that time.
+Timing until_recovery(Timing timing, Duration recovery);
+
 // The next step under load; nothing if the system has recovered, or clearly will not. `records` are those of the run.
 std::optional<Timing> prolonged(const Scenario& scenario, const Timing& timing, const Outlook& outlook,
                                 std::uint64_t records);
