@@ -87,8 +87,9 @@ Json on_run(const Json& request) {
   const Outline outline = outline_of({&scenario, 1});
   const auto outcome = launch([&]() -> tl::expected<RunResult, std::string> {
     RunMeter meter(request.value("mostEvents", 1e18));
-    auto result = run_file::run_traced(scenario, {scenario.seed, {}, {&meter}, &outline}, request.value("trace", ""),
-                                       run_file::EventForm::packed);
+    RunRequest run{scenario.seed, {}, {&meter}, &outline};
+    if (request.contains("until")) run.until = Instant::nanoseconds(request["until"].get<std::int64_t>());
+    auto result = run_file::run_traced(scenario, run, request.value("trace", ""), run_file::EventForm::packed);
     if (!meter.error().empty()) return tl::unexpected(meter.error());
     if (result && !result->run_file_error.empty()) return tl::unexpected(result->run_file_error);
     return result;

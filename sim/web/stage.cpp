@@ -161,7 +161,9 @@ Json on_open(const Json& request) {
   if (request.value("diagram", "") == requests::kHistoryDiagram)
     stage().diagrams = requests::lesson_diagrams_of(shown_run().file);
   add_claim(stage().claims, shown_run().file, request);
-  const page::Source& source = shown_run().source;
+  page::Source& source = shown_run().source;
+  // The beginning of a run gets the time axis of the whole one, which is about to replace it.
+  if (request.value("isBeginning", false) && source.scenario) source.end = Instant::at(source.scenario->run_for);
   page::Json run = page::story_json(source, {&source, 1});
   run["pace"] = page::Pace(source).json();
   run["opening"] = scene::opening_time(shown_run().file, source.marks).nanoseconds();

@@ -354,3 +354,21 @@ for (const [theme, device] of [["light", {}], ["dark", { width: 390, height: 844
     assert.deepEqual([...new Set(findings)], []);
   });
 }
+
+const LONG = SERVICE.replace("run_for: 2s", "run_for: 200s");
+
+test("after an action, a long run plays on before it is complete", async t => {
+  const user = await visit(t, linkTo(LONG)), original = await user.ran();
+  await user.seek(0.2);
+  await user.page.evaluate(() => {
+    window.order = [];
+    for (const name of ["began", "ran"]) addEventListener(name, () => window.order.push([name, document.querySelector("#headline").textContent]));
+  });
+  await user.press("Break a node");
+  await user.press("Crash");
+  const crashed = await user.ran(original), order = await user.page.evaluate(() => window.order);
+  assert.deepEqual(order.map(([name]) => name), ["began", "ran"]);
+  assert.match(order[0][1], /is down|crash/);
+  assert.equal(crashed, fingerprintOf(await user.scenarioText()));
+  assert.match(await user.text("#here"), /^4\d/);
+});

@@ -15,6 +15,10 @@ const TYPING_MS = 500;
 const GRACE_MS = 1000;
 const IDLE_POLL_MS = 100;
 const TRACE = "/tmp/shown.orrery";
+// After an action in a run with so many events, the scene plays on before the whole new run exists.
+const LONG_RUN_EVENTS = 50_000;
+// The beginning of such a run reaches this share of its length beyond the action.
+const LOOKAHEAD = 0.05;
 
 /**
  * @typedef {object} ShownRun
@@ -30,6 +34,7 @@ const TRACE = "/tmp/shown.orrery";
 
 /**
  * The window gets the event "running" when a run begins, "checked" when `outline` is new, and "ran" when `shown` is.
+ * It gets "began" if the stage shows the beginning of a run before that.
  * With a `task`, the text is a design. It has no draft and no link, and the window gets "edited" when it changes.
  * @typedef {object} Session
  * @property {import("./link.js").Link & {text: string}} link what was opened
@@ -88,14 +93,60 @@ function acceptCheck(order, { problems, outline }) {
   return outline;
 }
 
-/** @param {ShownRun["order"]} order @param {AbortController} life */
-async function runAndShow(order, life) {
-  const engine = takeEngine(life.signal), outline = acceptCheck(order, await engine.ask(order.challenge ? "checkDesign" : "check", order));
+function playIfWanted() {
+  if (session.next.plays && !view.isPlaying && !matchMedia("(prefers-reduced-motion)").matches) togglePlay();
+}
+
+/** How far a run must have come to show the user's action; undefined if only the whole run is shown. */
+function endOfBeginning() {
+  const { at, plays } = session.next;
+  if (!session.shown || at === undefined || !plays || view.run.count < LONG_RUN_EVENTS) return undefined;
+  const until = Math.ceil(at + LOOKAHEAD * view.run.end);
+  return until < view.run.end ? until : undefined;
+}
+
+/**
+ * Runs the whole scenario, and opens it on the stage.
+ * @param {import("./engine.js").Engine} engine @param {ShownRun["order"]} order @param {import("./types.js").Outline} outline
+ * @param {Promise<boolean>} [isOnStage] whether its beginning is already playing
+ */
+async function runWhole(engine, order, outline, isOnStage) {
   const { result } = await engine.ask("run", { ...order, trace: TRACE, mostEvents: MOST_EVENTS }, share => element("progress").setAttribute("value", String(share)));
   element("progress").removeAttribute("value");
   if (!isSameStage(order, session.shown?.order)) stage.precedent = undefined;
-  await openStage(engine, TRACE, outline, session.next.at);
-  if (session.next.plays && !view.isPlaying && !matchMedia("(prefers-reduced-motion)").matches) togglePlay();
+  const goesOn = await isOnStage;
+  await openStage(engine, TRACE, outline, goesOn ? undefined : session.next.at);
+  if (!goesOn) playIfWanted();
+  return { engine, result };
+}
+
+/**
+ * A Worker cannot draw while it runs. So the first one shows the beginning, while a second one makes the whole run.
+ * @param {import("./engine.js").Engine} first @param {ShownRun["order"]} order @param {import("./types.js").Outline} outline
+ * @param {number} until @param {AbortSignal} signal
+ */
+async function runWithBeginning(first, order, outline, until, signal) {
+  const showBeginning = async () => {
+    await first.ask("run", { ...order, trace: TRACE, mostEvents: MOST_EVENTS, until });
+    await openStage(first, TRACE, outline, session.next.at, true);
+    playIfWanted();
+    return dispatchEvent(new Event("began"));
+  };
+  try {
+    // The whole run reports any error of its beginning.
+    return await runWhole(takeEngine(signal), order, outline, showBeginning().catch(() => false));
+  } finally {
+    first.end();
+    // If that run has failed or was cancelled, the previous one comes back.
+    if (stage.engine === first && session.shown) openStage(session.shown.engine, TRACE, session.shown.outline);
+  }
+}
+
+/** @param {ShownRun["order"]} order @param {AbortController} life */
+async function runAndShow(order, life) {
+  const first = takeEngine(life.signal), outline = acceptCheck(order, await first.ask(order.challenge ? "checkDesign" : "check", order));
+  const until = endOfBeginning();
+  const { engine, result } = await (until ? runWithBeginning(first, order, outline, until, life.signal) : runWhole(first, order, outline));
   if (!session.shown && order.text === session.link.text && !view.run.fingerprint.startsWith(session.link.run ?? ""))
     notify("This run differs from the one that the link was made of. "
       + (session.link.warning ?? "The link may come from another version of Orrery."), true);

@@ -135,15 +135,16 @@ export function refreshStage() {
  * Opens a run file. The previous run stays on the screen until the new one has a picture.
  * @param {import("./engine.js").Engine} engine @param {string} trace @param {import("./types.js").Outline} outline
  * @param {number} [time] by default, that which is shown
+ * @param {boolean} [isBeginning] the file has only the first part of its run
  */
-export async function openStage(engine, trace, { variants, variant }, time) {
-  const opened = await engine.ask("open", { trace, layout: stage.layout, precedent: stage.precedent, diagram: view.diagram });
+export async function openStage(engine, trace, { variants, variant }, time, isBeginning = false) {
+  const opened = await engine.ask("open", { trace, isBeginning, layout: stage.layout, precedent: stage.precedent, diagram: view.diagram });
   /** @type {Events} */
   const events = Object.setPrototypeOf(opened, Events.prototype), { run } = events;
   element("request").hidden = true;
   const request = frameRequest(clamp(time ?? view.now, 0, run.end));
   adopt(run, request, await engine.ask("frame", request));
-  Object.assign(stage, { engine, precedent: opened.precedent, asked: "", isWaiting: false });
+  Object.assign(stage, { engine, precedent: isBeginning ? stage.precedent : opened.precedent, asked: "", isWaiting: false });
   page.runs = variants.length ? variants.map(({ id, title }) => Object.assign(id === variant ? run : { ...run }, { variant: id, label: title })) : [run];
   runSource.eventsOf = () => events;
   Object.assign(view, { now: time ?? view.now, count: 1 });
