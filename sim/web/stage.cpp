@@ -165,6 +165,7 @@ Json on_open(const Json& request) {
   // The beginning of a run gets the time axis of the whole one, which is about to replace it.
   if (request.value("isBeginning", false) && source.scenario) source.end = Instant::at(source.scenario->run_for);
   page::Json run = page::story_json(source, {&source, 1});
+  if (source.end > shown_run().file.reached()) run["reached"] = shown_run().file.reached().nanoseconds();
   run["pace"] = page::Pace(source).json();
   run["opening"] = scene::opening_time(shown_run().file, source.marks).nanoseconds();
   run["diagrams"] = run["panels"] = page::Json::array();

@@ -372,3 +372,16 @@ test("after an action, a long run plays on before it is complete", async t => {
   assert.equal(crashed, fingerprintOf(await user.scenarioText()));
   assert.match(await user.text("#here"), /^4\d/);
 });
+
+test("the previous run comes back if a long run is cancelled after its beginning", async t => {
+  const user = await visit(t, linkTo(LONG));
+  await user.ran();
+  await user.seek(0.2);
+  await user.page.evaluate(() => addEventListener("began", () => document.querySelector("#cancel").click()));
+  await user.press("Break a node");
+  await user.press("Crash");
+  await user.sees("#stopped-text", /previous run/);
+  await user.until("a scene without the crash", async () => !/is down|crash/.test(await user.text("#headline")));
+  await user.seek(0.9);
+  await user.sees("#here", /^1[78]\d/);
+});

@@ -142,6 +142,7 @@
  * @property {string} result
  * @property {string} [consequence] on the live page: the closing headline after a change
  * @property {number} [changedAt] another time at which that headline is shown
+ * @property {number} [reached] on the live page: how far a run is known that is not yet complete
  * @property {string} scenario
  * @property {string} variant
  * @property {string} seed

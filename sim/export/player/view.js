@@ -56,7 +56,7 @@ export const isRevealed = position => !view.isCovered || position < view.seenCou
 
 /** @param {number} time @param {number} [count] by default, every event up to the time has happened */
 export function show(time, count) {
-  view.now = clamp(time, view.run.begin, view.run.end);
+  view.now = clamp(time, view.run.begin, view.run.reached ?? view.run.end);
   view.count = count ?? countUpTo(view.events.time, view.now);
   view.seenCount = Math.max(view.seenCount, view.count);
   view.seenTime = Math.max(view.seenTime, view.now);
