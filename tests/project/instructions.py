@@ -1,7 +1,8 @@
-"""Short runs, recordings, scenes and the start execute as many instructions as stored, within 10%.
+"""Short runs, recordings, scenes, a search and the start execute no more instructions than in the last release.
 
 Unlike a time, that depends on no machine. The counts in instructions.json are for release builds by one compiler each.
-ORRERY_UPDATE_GOLDENS=1 stores new ones. Valgrind takes ten seconds to start a run, so CI takes one case of each test.
+ORRERY_UPDATE_GOLDENS=1 lowers them and adds missing ones, but never raises one. Valgrind takes ten seconds to start a
+run, so CI takes one case of each test.
 """
 import json
 import os
@@ -19,9 +20,37 @@ BUILD = os.environ["ORRERY_BUILD_KIND"]
 RUNS = ["experiments/m-m-1 --quiet",
         "composed/shop --variant sale --until 15s",
         "circuit-breaker/cascade --variant with-breaker --until 5s",
+        "circuit-breaker/cascade --variant without-breaker --until 15s",
         "leader-election/leader-crash --json --set run_for=20s",
         "circuit-breaker/cascade --variant with-breaker --until 5s --quiet --trace=r.orrery",
         "circuit-breaker/cascade --variant with-breaker --until 5s --quiet --trace=r.orrery --packed"]
+# The same work differs by so much between two builds of a library.
+TOLERANCE = 1.03
+# What the work since the last release may cost, as a factor of the stored count. A release empties this table.
+ACCEPTED_RISES = {
+    # Nodes report their spans, and the findings check each kind's promises.
+    "experiments/m-m-1 --quiet": 1.02,
+    "composed/shop --variant sale --until 15s": 1.06,
+    "circuit-breaker/cascade --variant with-breaker --until 5s": 1.06,
+    "circuit-breaker/cascade --variant without-breaker --until 15s": 1.04,
+    "leader-election/leader-crash --json --set run_for=20s": 1.03,
+    # A run file holds the call log.
+    "circuit-breaker/cascade --variant with-breaker --until 5s --quiet --trace=r.orrery": 1.2,
+    "circuit-breaker/cascade --variant with-breaker --until 5s --quiet --trace=r.orrery --packed": 1.1,
+    "scene of leader-election/leader-crash": 1.02,
+    "scene of leader-election/leader-crash --packed": 1.02,
+    # The search tries the settings on the harm's path, and each remedy meets the family of the fault.
+    "explain": 3.1,
+}
+PAUSED = """orrery: 1
+title: A shop waits for its reviews
+run_for: 10s
+system:
+  user: { kind: client, arrivals: constant rate=50/s, calls: { shop: { timeout: 1s } } }
+  shop: { kind: service, workers: 4, calls: { reviews: { timeout: 1s } } }
+  reviews: { kind: service, count: 2 }
+faults: [{ during: 2s..6s, pause: reviews }]
+"""
 GUARDED = """orrery: 1
 title: A migration that waits for a guard
 run_for: 20s
@@ -48,19 +77,26 @@ def ci_sample(cases: list, index: int = 0) -> list:
 
 
 class Instructions(ProgramTest):
-    def count(self, arguments, command="run"):
-        """Of the process that runs the scenario; its count includes what its parent did before the fork."""
+    def counts(self, arguments, command):
+        """Of each process. That of a child includes what its parent did before the fork."""
         done = self.orrery("--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=%p.out",
                            "--trace-children=yes", "--demangle=no",
                            self.program, command, *arguments, program="valgrind", codes=[0, 1, 4])
-        return max(int(count.replace(",", "")) for count in re.findall(r"I +refs: +([\d,]+)", done.stderr))
+        return [int(count.replace(",", "")) for count in re.findall(r"I +refs: +([\d,]+)", done.stderr)]
+
+    def count(self, arguments, command="run"):
+        """Of the process that runs the scenario."""
+        return max(self.counts(arguments, command))
 
     def check(self, name, count):
         stored = json.loads(STORED.read_text())
         if "ORRERY_UPDATE_GOLDENS" in os.environ:
-            stored.setdefault(BUILD, {})[name] = round(count, -5)
+            counts = stored.setdefault(BUILD, {})
+            counts[name] = min(round(count, -5), counts.get(name, 2 * count))
             STORED.write_text(json.dumps(stored, indent=2) + "\n")
-        self.assertAlmostEqual(count / stored[BUILD][name], 1, delta=0.1, msg=f"{count:,} instructions")
+        ratio = count / stored[BUILD][name]
+        self.assertLess(ratio, TOLERANCE * ACCEPTED_RISES.get(name, 1), f"{name}: {count:,} instructions")
+        self.assertGreater(ratio, 0.9, f"{name}: store the gain with ORRERY_UPDATE_GOLDENS=1, so that it stays")
 
     def test_start(self):
         self.check("--version", self.count([], "--version"))
@@ -71,13 +107,17 @@ class Instructions(ProgramTest):
                 self.orrery("run", *run.split(), "--until=4s", "--trace=r.orrery", codes=[0, 1, 4])
                 self.check(f"scene of {run}", self.count(["r.orrery", "--to=svg"], "export"))
 
-    def test_no_run_does_more_or_less_work_than_stored(self):
+    def test_no_run_does_more_work_than_stored(self):
         for run in ci_sample(RUNS, index=1):
             with self.subTest(run):
                 # Loading the libraries and the scenario is left out.
                 arguments = run.split()
                 count = self.count(arguments) - self.count([*re.sub(r"--until \S+", "", run).split(), "--until=1ns"])
                 self.check(run, count)
+
+    def test_explain(self):
+        if not suite.IS_CI_SAMPLE or "ORRERY_UPDATE_GOLDENS" in os.environ:
+            self.check("explain", sum(self.counts([self.write("s.yaml", PAUSED), "--jobs=1"], "explain")))
 
     def test_guards_cost_the_same_in_each_second(self):
         self.write("s.yaml", GUARDED)
