@@ -11,6 +11,10 @@ else()
   set(warm_level -O1)
   set(cold_level -O1)
 endif()
+# A profile tells which of this code deserves the optimiser's time.
+if(pgo_options)
+  set(warm_level -O2)
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT EMSCRIPTEN)
   # The optimiser spends most of its time on inlined code. With these limits it inlines only the smallest functions.
   list(APPEND cold_level "SHELL:-mllvm -inline-threshold=25" "SHELL:-mllvm -inlinehint-threshold=25")

@@ -1,17 +1,31 @@
 # How Orrery's libraries and programs are compiled. docs/project/architecture.md gives the reasons.
 
-# The two stages of profile-guided optimisation. They share a build directory, where g++ keeps the profile.
+# The two stages of profile-guided optimisation. They share a build directory, which keeps the profile.
 set(ORRERY_PGO "" CACHE STRING "Stage of profile-guided optimisation: generate or use")
-if(ORRERY_PGO AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  message(FATAL_ERROR "Profile-guided optimisation needs g++, not ${CMAKE_CXX_COMPILER_ID}")
+# With Clang, only the libraries of the profiles `hot` and `warm` get these options.
+set(pgo_options "")
+if(NOT ORRERY_PGO MATCHES "^(generate|use|)$")
+  message(FATAL_ERROR "ORRERY_PGO must be generate or use, not ${ORRERY_PGO}")
+elseif(ORRERY_PGO STREQUAL "generate" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  set(pgo_options -fprofile-generate=${PROJECT_BINARY_DIR}/profiles)
+  add_link_options(${pgo_options} -Wl,--undefined=__llvm_profile_dump)
+elseif(ORRERY_PGO STREQUAL "use" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-prog-name=llvm-profdata OUTPUT_VARIABLE profdata
+    OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  # The check of the optimised program adds no profiles, so the merged one stays valid.
+  if(NOT EXISTS ${PROJECT_BINARY_DIR}/merged.profdata)
+    execute_process(COMMAND ${profdata} merge -o ${PROJECT_BINARY_DIR}/merged.profdata ${PROJECT_BINARY_DIR}/profiles
+      COMMAND_ERROR_IS_FATAL ANY)
+  endif()
+  set(pgo_options -fprofile-use=${PROJECT_BINARY_DIR}/merged.profdata -flto=thin)
+  # Each program would otherwise optimise the same code again.
+  add_link_options(-flto=thin -Wl,--thinlto-cache-dir=${PROJECT_BINARY_DIR}/thinlto)
 elseif(ORRERY_PGO STREQUAL "generate")
   add_compile_options(-fprofile-generate)
   add_link_options(-fprofile-generate -Wl,--undefined=__gcov_dump)
 elseif(ORRERY_PGO STREQUAL "use")
   # Code that the training did not reach is optimised as usual. The counts of two threads can be inconsistent.
   add_compile_options(-fprofile-use -fprofile-partial-training -fprofile-correction -Wno-missing-profile)
-elseif(ORRERY_PGO)
-  message(FATAL_ERROR "ORRERY_PGO must be generate or use, not ${ORRERY_PGO}")
 endif()
 
 # orrery_profile(NAME OPTIMISE FLAG... HEADERS HEADER... [LINKS LIBRARY...]): a level of optimisation for release builds,
@@ -76,4 +90,7 @@ function(orrery_library name profile)
   target_include_directories(orrery_${name} PUBLIC ${PROJECT_SOURCE_DIR}/sim)
   target_link_libraries(orrery_${name} PUBLIC ${arg_LINKS} PRIVATE ${arg_PRIVATE_LINKS})
   orrery_compile(orrery_${name} ${profile})
+  if(profile MATCHES "^(hot|warm)$")
+    target_compile_options(orrery_${name} PRIVATE ${pgo_options})
+  endif()
 endfunction()

@@ -18,7 +18,7 @@ jobs:
         with:
           persist-credentials: false
       - run: ./orrery test site
-      - run: ./orrery package
+      - run: ./orrery package --pgo
       - uses: actions/upload-pages-artifact@v5
         with:
           path: build/site
