@@ -14,20 +14,22 @@
 
 namespace orrery::bench {
 
-double shop_without_window() {
-  return seconds_of([] {
-    QProcess run;
-    run.start(ORRERY_PROGRAM, {"run", "composed/shop", "--variant", "sale"});
-    ORRERY_CHECK(run.waitForFinished(), "the run to end");
+double run_without_window(const ClickedRun& run) {
+  QStringList arguments{"run", run.scenario};
+  if (*run.variant != '\0') arguments << "--variant" << run.variant;
+  return seconds_of([&] {
+    QProcess process;
+    process.start(ORRERY_PROGRAM, arguments);
+    ORRERY_CHECK(process.waitForFinished(), "the run to end");
   });
 }
 
-double crash_in_shop() {
+double crash_in(const ClickedRun& run) {
   constexpr int kClicks = 3, kSettleMs = 6000;
   OpenWindow open;
   gui::MainWindow& window = open.window();
   window.runVariants();
-  window.runScenario({"composed/shop", 1, "sale", {}});
+  window.runScenario({run.scenario, 1, run.variant, {}});
   std::vector<double> times;
   for (int click = 0; click < kClicks; ++click) {
     // The runs of the other variants must have ended.
@@ -42,7 +44,7 @@ double crash_in_shop() {
       order.set << QString::fromStdString(change);
     times.push_back(seconds_of([&] {
       emit before->breakWanted(order, "crash", at);
-      while (window.room() == before || window.room()->session().time() != at) open.let_pass(1);
+      while (window.room() == before || window.room()->session().time() < at) open.let_pass(1);
       QApplication::processEvents();
     }));
   }

@@ -3,9 +3,14 @@
 
 namespace orrery::bench {
 
-// The variant `sale` of composed/shop, as `orrery run` prints it.
-double shop_without_window();
+struct ClickedRun {
+  const char* scenario;
+  const char* variant;  // may be empty
+};
+
+// As `orrery run` prints it.
+double run_without_window(const ClickedRun& run);
 // From crashing a node at 30% of that run until the window has painted the new run at that time.
-double crash_in_shop();
+double crash_in(const ClickedRun& run);
 
 }  // namespace orrery::bench

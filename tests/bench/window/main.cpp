@@ -75,9 +75,10 @@ void seeking_in_a_long_run(benchmark::State& state) {
   long_run(state, seeking, "a seek in 5 million events with all panels open, against a hundredth of them");
 }
 
-void click_on_crash(benchmark::State& state) {
-  run_contest(state, {"from a click on Crash to the new scene of composed/shop, against its run without a window",
-                      shop_without_window, crash_in_shop, 1});
+void click_on_crash(benchmark::State& state, ClickedRun run) {
+  run_contest(state, {std::string("from a click on Crash to the new scene of ") + run.scenario +
+                          ", against its run without a window",
+                      [&] { return run_without_window(run); }, [&] { return crash_in(run); }, 1});
   state.counters["ms"] = state.counters["ours_ns"] / 1e6;
 }
 
@@ -99,7 +100,10 @@ void memory_of_playback(benchmark::State& state) {
 BENCHMARK(frame)->UseManualTime()->Iterations(kRounds);
 BENCHMARK(opening_a_long_run)->UseManualTime()->Iterations(kRounds);
 BENCHMARK(seeking_in_a_long_run)->UseManualTime()->Iterations(kRounds);
-BENCHMARK(click_on_crash)->UseManualTime()->Iterations(kRounds);
+BENCHMARK_CAPTURE(click_on_crash, starter, ClickedRun{"leader-election/first-election", ""})
+    ->UseManualTime()
+    ->Iterations(kRounds);
+BENCHMARK_CAPTURE(click_on_crash, shop, ClickedRun{"composed/shop", "sale"})->UseManualTime()->Iterations(kRounds);
 BENCHMARK(memory_of_playback)->UseManualTime()->Iterations(1);
 
 }  // namespace
