@@ -100,7 +100,8 @@ system:
         for remedy in remedies[1:]:
             # The servers manage only 71% of the load, however long the requests wait.
             scripted = remedy["relatives"][0]["after"]
-            self.assertTrue("more-workers" in remedy["moves"] or scripted["failed"] > 0.2 * scripted["requests"], remedy["name"])
+            many_fail = scripted["failed"] > 0.2 * scripted["requests"]
+            self.assertTrue("more-workers" in remedy["moves"] or many_fail, remedy["name"])
 
     @suite.slow
     def test_a_shorter_flush_only_narrows_the_window(self):
@@ -142,7 +143,8 @@ variants: [{ id: rare }, { id: often, title: Frequent flushes, set: { system.bus
 title: Every commit waits for both standbys
 run_for: 10s
 system:
-  user: { kind: client, arrivals: constant rate=30/s, mix: { put: 100% }, calls: { db: { timeout: 2s, balance: leader } } }
+  user: { kind: client, arrivals: constant rate=30/s, mix: { put: 100% },
+          calls: { db: { timeout: 2s, balance: leader } } }
   db: { kind: database, count: 3, commit: synchronous, synchronous_standbys: 2 }
 faults: [{ at: 2s, crash: db-3, for: 5s }]
 """))["remedies"]
@@ -231,7 +233,8 @@ class Limits(Judged):
         self.assertRegex(limits["headline"], "^The crash .* never ends")
 
     def test_a_group_that_stays_down_has_not_recovered(self):
-        file = self.write("down.yaml", """{ orrery: 1, title: Down, run_for: 5s, system: { db: { kind: raft, count: 3 } },
+        file = self.write("down.yaml", """{ orrery: 1, title: Down, run_for: 5s,
+            system: { db: { kind: raft, count: 3 } },
             faults: [{ at: 1s, pause: db-1, for: 1s }, { at: 3s, crash: db }] }""")
         limits = self.json("explain", file, "--limits", "--causes-only")["limits"]
         self.assertEqual(limits["headline"], "A script with a pause of 250 ms already does harm that never ends.")

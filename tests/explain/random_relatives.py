@@ -90,7 +90,9 @@ def relative_options(document: dict, original: dict, number: str) -> list[str]:
             added.append((factor - 1) * lasts)
             sets[f"faults.{name}.for"] = f"{factor * lasts:.6f}s"
         for key, value in fault.items():
-            if key != "id" and isinstance(value, str) and (moved := re.sub(r"([\w-]+)-(\d+)\b", rotated, value)) != value:
+            if key == "id" or not isinstance(value, str):
+                continue
+            if (moved := re.sub(r"([\w-]+)-(\d+)\b", rotated, value)) != value:
                 sets[f"faults.{name}.{key}"] = moved
     for name, group in document["system"].items():
         if rate := re.search(r"rate=([\d.]+)/s", str(group.get("arrivals"))):

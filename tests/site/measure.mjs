@@ -10,7 +10,8 @@ function noteTimes() {
   const times = window.times = { pause: 0 };
   let clicked = 0, ticked = 0;
   addEventListener("click", ({ timeStamp }) => clicked = timeStamp, true);
-  for (const name of ["began", "ran"]) addEventListener(name, () => times[clicked ? "click" : "picture"] ??= performance.now() - clicked);
+  const noteFirst = key => times[key] = times[key] ?? performance.now() - clicked;
+  for (const name of ["began", "ran"]) addEventListener(name, () => noteFirst(clicked ? "click" : "picture"));
   setInterval(() => {
     if (times.picture) times.pause = Math.max(times.pause, performance.now() - ticked);
     ticked = performance.now();

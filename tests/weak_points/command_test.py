@@ -79,7 +79,8 @@ class WeakPoints(ProgramTest):
         for check, surprise in ("tcp", "redundancy_fails"), ("http", None):
             cells = self.cells(f"""
   user: {{ kind: client, arrivals: constant rate=100/s, calls: {{ edge: {{ timeout: 1s }} }} }}
-  edge: {{ kind: ambassador, health_check: {{ type: {check}, interval: 20ms }}, calls: {{ api: {{ timeout: 200ms }} }} }}
+  edge: {{ kind: ambassador, health_check: {{ type: {check}, interval: 20ms }},
+          calls: {{ api: {{ timeout: 200ms }} }} }}
   api: {{ kind: service, count: 3, service_time: 1ms }}
 """)
             self.assertEqual(cells["api one failing"]["surprise"], surprise)

@@ -88,7 +88,7 @@ Family::Member Family::chance_member(std::uint64_t number) const {
 
 // The findings of a relative have other periods than the user's, so each harm is taken whole.
 Effect Family::whole_effect(const Trial& trial) const {
-  const RunResult& result = trial.result.value();
+  const RunResult& result = trial.known_result();
   Effect effect = effect_of(trial.outcome, result);
   for (const Inquiry& inquiry : inquiries_) {
     const RunFinding& finding = inquiry.finding;
@@ -113,7 +113,7 @@ Meeting Family::meeting_of(const Member& member, const Trial& first, const Trial
   meeting.untreated = before.last.overrides;
   meeting.treated = after.last.overrides;
   meeting.seed = reruns_.seed() + member.relative.seed_offset;
-  meeting.set_aside = new_set_aside_text(before.result.value(), after.result.value());
+  meeting.set_aside = new_set_aside_text(before.known_result(), after.known_result());
   return meeting;
 }
 

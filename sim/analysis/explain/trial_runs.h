@@ -6,6 +6,7 @@
 
 #include "analysis/explain/reruns.h"
 #include "analysis/trials/relatives.h"
+#include "core/check.h"
 
 namespace orrery::explain {
 
@@ -22,6 +23,10 @@ struct Trial {
   RunOutcome outcome = {};
   trials::Outlook outlook = {};  // when the load ended
 
+  const RunResult& known_result() const {
+    ORRERY_CHECK(result, "the trial has a result");
+    return *result;
+  }
   bool recovers() const { return !outlook.is_unrecovered(timing.value_or(trials::Timing())); }
   bool is_drained() const { return loaded.overrides != last.overrides; }
 };

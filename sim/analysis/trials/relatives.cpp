@@ -60,7 +60,7 @@ class Timeline {
     }
     std::ranges::stable_sort(entries_, {}, &Entry::strike);
     for (const Entry& entry : entries_) add_period(entry);
-    if (plan && has_nemesis(scenario))
+    if (plan && scenario.nemesis && has_nemesis(scenario))
       random_until_ = plan->times.find(scenario.nemesis->during.end).value_or(Instant::at(run_for_)).since_start();
     if (std::ranges::any_of(entries_, [](const Entry& one) { return repeats(*one.fault); })) random_until_ = run_for_;
   }

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "analysis/explain/limits.h"
+#include "core/check.h"
 #include "core/value_text.h"
 #include "experiment/report/svg.h"
 #include "run/text_table.h"
@@ -165,7 +166,8 @@ class MapPicture {
 }  // namespace
 
 std::string limits_text(const explain::Report& report, const std::string& command, const ExplainLayout& layout) {
-  const Limits& limits = report.limits.value();
+  ORRERY_CHECK(report.limits, "the report has limits");
+  const Limits& limits = *report.limits;
   const auto paragraph = [&](const std::string& text) { return hanging(text, 0, {layout.width, true}); };
   std::string text = layout.paint.bold(paragraph(limits.headline)) + "\n";
   if (!report.variant.empty()) text += paragraph("Variant " + report.variant) + "\n";
@@ -181,7 +183,8 @@ std::string limits_text(const explain::Report& report, const std::string& comman
 }
 
 std::string limits_svg(const explain::Report& report, const std::string& command) {
-  const Limits& limits = report.limits.value();
+  ORRERY_CHECK(report.limits, "the report has limits");
+  const Limits& limits = *report.limits;
   constexpr std::string_view kBold = R"(font-weight="600")";
   MapPicture picture(limits, command);
   picture.add_paragraph(limits.headline, kBold);

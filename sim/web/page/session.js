@@ -16,7 +16,7 @@ const GRACE_MS = 1000;
 const IDLE_POLL_MS = 100;
 const TRACE = "/tmp/shown.orrery";
 // After an action in a run with so many events, the scene plays on before the whole new run exists.
-const LONG_RUN_EVENTS = 50_000;
+const LONG_RUN_EVENTS = 50000;
 // The beginning of such a run reaches this share of its length beyond the action.
 const LOOKAHEAD = 0.05;
 
