@@ -76,7 +76,7 @@ include(profiles.cmake)
 
 foreach(folder text core input engine faults kit services program patterns scenario ledger supervisor findings run
                reference run_file output presentation editing experiment analysis builder challenge lesson exercise
-               export import web commands)
+               export import screens web commands)
   add_subdirectory(sim/${folder})
 endforeach()
 

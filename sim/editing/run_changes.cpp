@@ -188,7 +188,7 @@ std::string settingLine(const SettingDifference& change, const YamlNode& root) {
     words.after = fmt::format("on ({})", details(change.after));
   }
   if (words.before == words.after) return {};
-  const std::string subject = change.path == "run_for"             ? "Length of the run:"
+  const std::string subject = change.path == "run_for"             ? kRunLengthWords
                               : change.path.starts_with("system.") ? fmt::format("{}: {}", words.part, words.setting)
                                                                    : words.setting + ":";
   return fmt::format("{} {} → {}", subject, readableValue(words.before), readableValue(words.after));

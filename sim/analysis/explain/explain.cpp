@@ -211,6 +211,7 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
     report.findings.assign(inquiries.begin(), inquiries.end());
     if (!inquiries.empty()) report.variant = scenario.variant;
     if (request.seeks_remedies && !inquiries.empty()) {
+      if (request.maps_limits) report.limits = axes_of_limits(reruns);
       note_applied_writes(inquiries, reruns);
       find_remedies(inquiries, reruns, request, report);
     }
@@ -221,7 +222,10 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
     // Where nothing goes wrong, the map shows how far the last variant is from its limits.
     if (request.maps_limits && result != nullptr && (!inquiries.empty() || &scenario == &variants->back())) {
       report.variant = scenario.variant;
-      report.limits = limits_of(report.remedies, reruns);
+      report.limits = limits_of(report.remedies, reruns, [&](const Limits& so_far) {
+        report.limits = so_far;
+        if (request.on_result) request.on_result(report);
+      });
     }
     if (const auto& error = reruns.error()) return tl::unexpected(*error);
     is_undecided = is_undecided || result == nullptr || verdict_of(*result) == Verdict::undecided;

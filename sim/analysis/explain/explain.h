@@ -12,6 +12,7 @@
 #include <tl/expected.hpp>
 
 #include "analysis/explain/assumptions.h"
+#include "analysis/explain/cell_states.h"
 #include "analysis/moves/overrides.h"
 #include "findings/finding.h"
 #include "run/launch.h"
@@ -83,7 +84,7 @@ struct Remedy {
 // What a design suffers at several loads and lengths of the fault.
 struct LimitMap {
   struct Cell {
-    enum class State : std::uint8_t { no_harm, recovers, never_recovers, not_run };
+    using State = CellState;
     State state = State::not_run;
     RunOutcome outcome = {};
     Overrides overrides = {};  // as in Line; they include the remedy
@@ -131,6 +132,8 @@ struct Request {
   // Called after each run. `planned` grows as the search goes on. Returning false cancels it.
   std::function<bool(std::size_t done, std::size_t planned)> on_progress = {};
   // Called when the causes are known, and after each confirmed remedy. Later remedies can displace earlier ones.
+  // With `maps_limits`, its limits have only their axes until the remedies are final. Then it is called as the maps
+  // fill.
   std::function<void(const Report& so_far)> on_result = {};
   bool (*is_cancelled)() = nullptr;  // as for launch_all
 };

@@ -69,12 +69,14 @@ class Survey {
       map.cells.assign(limits.loads.size(), std::vector<LimitMap::Cell>(limits.lengths.size()));
   }
 
-  void run() {
+  void run(const std::function<void(const Limits&)>& on_cells) {
+    on_cells(limits_);
     std::vector<Place> wave;
     for (std::size_t map = 0; map < designs_.size(); ++map)
       for (std::size_t length = 0; length < limits_.lengths.size(); ++length) wave.push_back({map, usual_, length});
     const std::vector<Trial> of_usual_load = measure(wave);
     for (std::size_t step = 0; step < limits_.lengths.size(); ++step) {
+      on_cells(limits_);
       wave.clear();
       for (std::size_t map = 0; map < designs_.size(); ++map)
         for (std::size_t load = 0; load < limits_.loads.size(); ++load) {
@@ -178,18 +180,23 @@ std::string headline_of(const Limits& limits, const trials::Script& script) {
 
 }  // namespace
 
-Limits limits_of(const std::vector<Remedy>& remedies, Reruns& reruns) {
-  reruns.lift_limit();
+Limits axes_of_limits(const Reruns& reruns) {
   const trials::Script script = trials::script_of(reruns.scenario(), reruns.seed());
-  Limits limits{.fault = script.noun, .loads = load_levels(reruns.scenario()), .lengths = length_levels(script)};
+  return {.fault = script.noun, .loads = load_levels(reruns.scenario()), .lengths = length_levels(script)};
+}
+
+Limits limits_of(const std::vector<Remedy>& remedies, Reruns& reruns,
+                 const std::function<void(const Limits&)>& on_cells) {
+  reruns.lift_limit();
+  Limits limits = axes_of_limits(reruns);
   limits.maps.push_back({"As it is"});
   std::vector<Overrides> designs(1);
   for (const Remedy& remedy : remedies) {
     limits.maps.push_back({remedy.name});
     designs.push_back(remedy.overrides);
   }
-  Survey(limits, std::move(designs), reruns).run();
-  limits.headline = headline_of(limits, script);
+  Survey(limits, std::move(designs), reruns).run(on_cells);
+  limits.headline = headline_of(limits, trials::script_of(reruns.scenario(), reruns.seed()));
   return limits;
 }
 

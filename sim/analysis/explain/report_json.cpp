@@ -4,6 +4,7 @@
 #include "analysis/explain/explain.h"
 #include "analysis/explain/limits.h"
 #include "analysis/trials/options.h"
+#include "findings/text.h"
 #include "text/json.h"
 
 namespace orrery::explain {
@@ -32,9 +33,8 @@ Json relatives_json(const Remedy& remedy) {
 }
 
 Json cell_json(const LimitMap::Cell& cell) {
-  constexpr std::array kStates{"no_harm", "recovers", "never_recovers", "not_run"};
   return {
-      {"state", kStates.at(static_cast<std::size_t>(cell.state))},
+      {"state", words_of(cell.state).name},
       {"costs", cost_labels(cell)},
       {"inferred", cell.is_inferred},
       {"outcome", cell.state == LimitMap::Cell::State::not_run || cell.is_inferred ? Json() : to_json(cell.outcome)},
@@ -101,6 +101,8 @@ std::string report_json(const Report& report) {
                         {"part", finding.part},
                         {"amount", finding.amount},
                         {"text", text},
+                        {"mechanism", finding.kind == Harm::missed_expectation ? "" : mechanism_text(finding)},
+                        {"follows", follows ? Json(*follows) : Json()},
                         {"lines", rows}});
   }
   Json remedies = Json::array();

@@ -127,11 +127,17 @@ nlohmann::ordered_json size_json(const CaseSize& size) {
 nlohmann::ordered_json group_json(const VariantReport& variant, const FailureGroup& group,
                                   const ReportContext& context) {
   const Failure& failure = shown_failure(group);
-  nlohmann::ordered_json json{{"variant", variant.variant}, {"kind", kind_text(group.failure.kind)},
-                              {"name", group.failure.name}, {"expected", group.failure.is_expected},
-                              {"runs", group.runs},         {"first_seed", group.first_seed},
-                              {"text", failure.text},       {"time_ns", failure.time.nanoseconds()},
-                              {"node", failure.node},       {"record", failure.record},
+  nlohmann::ordered_json json{{"variant", variant.variant},
+                              {"kind", kind_text(group.failure.kind)},
+                              {"name", group.failure.name},
+                              {"expected", group.failure.is_expected},
+                              {"runs", group.runs},
+                              {"first_seed", group.first_seed},
+                              {"text", failure.text},
+                              {"time_ns", failure.time.nanoseconds()},
+                              {"node", failure.node},
+                              {"record", failure.record},
+                              {"headline", headline(failure)},
                               {"example", nullptr}};
   if (!group.example) return json;
   const ExampleFile file = context.file_of(variant, group);
@@ -246,6 +252,7 @@ nlohmann::ordered_json report_json(const Report& report, const ReportContext& co
                                 {"ignored_expectations", variant.checks_expectations ? 0 : variant.expectations},
                                 {"faults", variant.faults},
                                 {"damage", damage},
+                                {"damage_phrases", variant.damage_phrases()},
                                 {"recovery_runs", variant.recovery_runs},
                                 {"recovery_not_checked_because", variant.why_no_recovery},
                                 {"aborted_runs", variant.aborted},

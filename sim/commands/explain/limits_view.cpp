@@ -21,23 +21,21 @@ namespace svg = experiment::svg;
 using explain::LimitMap;
 using explain::Limits;
 
-// Colour is never the only cue.
 struct CellLook {
-  std::string_view mark, meaning, fill, ink;
+  std::string_view fill, ink;
 };
-constexpr std::array<CellLook, 4> kCellLooks{{{"✓", "no harm", "#CDEBE1", "#00543F"},
-                                              {"•", "harm that ends", "#F5DEEA", svg::kInk},
-                                              {"×", "never recovers", "#B84A00", svg::kPanel},
-                                              {"?", "could not be run", svg::kHairline, svg::kInk}}};
+// By CellState.
+constexpr std::array<CellLook, 4> kCellLooks{
+    {{"#CDEBE1", "#00543F"}, {"#F5DEEA", svg::kInk}, {"#B84A00", svg::kPanel}, {svg::kHairline, svg::kInk}}};
 
 const CellLook& look_of(const LimitMap::Cell& cell) { return kCellLooks.at(static_cast<std::size_t>(cell.state)); }
 
 // The mark, and then a line for each cost.
 std::vector<std::string> cell_lines(const LimitMap::Cell& cell) {
-  if (cell.is_inferred) return {fmt::format("({})", look_of(cell).mark)};
+  if (cell.is_inferred) return {fmt::format("({})", words_of(cell.state).mark)};
   std::vector<std::string> lines = explain::cost_labels(cell);
-  if (lines.empty()) return {std::string(look_of(cell).mark)};
-  lines.front().insert(0, fmt::format("{} ", look_of(cell).mark));
+  if (lines.empty()) return {std::string(words_of(cell.state).mark)};
+  lines.front().insert(0, fmt::format("{} ", words_of(cell.state).mark));
   // Such a harm grows with the run, and the runs differ in length.
   if (cell.state == LimitMap::Cell::State::never_recovers) lines.push_back("by " + exact_text(cell.outcome.length));
   return lines;
@@ -55,17 +53,12 @@ std::string legend_text(const Limits& limits) {
     for (const std::vector<LimitMap::Cell>& row : map.cells)
       for (const LimitMap::Cell& cell : row) cells.push_back(&cell);
   std::vector<std::string> entries;
-  for (const CellLook& look : kCellLooks)
-    if (std::ranges::any_of(cells, [&](const LimitMap::Cell* cell) { return &look_of(*cell) == &look; }))
-      entries.push_back(fmt::format("{} {}", look.mark, look.meaning));
+  for (const explain::CellStateWords& words : explain::kCellStates)
+    if (std::ranges::any_of(cells, [&](const LimitMap::Cell* cell) { return &words_of(cell->state) == &words; }))
+      entries.push_back(fmt::format("{} {}", words.mark, words.meaning));
   if (std::ranges::any_of(cells, &LimitMap::Cell::is_inferred))
     entries.emplace_back("( ) inferred from its neighbours");
   return fmt::to_string(fmt::join(entries, "; "));
-}
-
-std::string axes_text(const Limits& limits) {
-  return limits.fault.empty() ? "The scenario has no fault, so only the load varies."
-                              : fmt::format("Load against the length of the {}.", limits.fault);
 }
 
 std::string map_title(const Limits& limits, std::size_t position) {
@@ -188,8 +181,9 @@ std::string limits_svg(const explain::Report& report, const std::string& command
   constexpr std::string_view kBold = R"(font-weight="600")";
   MapPicture picture(limits, command);
   picture.add_paragraph(limits.headline, kBold);
-  picture.add_paragraph(axes_text(limits) + (limits.fault.empty() ? "" : " The scenario's own run has a frame."), "",
-                        svg::kQuiet);
+  picture.add_paragraph(
+      explain::axes_text(limits.fault) + (limits.fault.empty() ? "" : " The scenario's own run has a frame."), "",
+      svg::kQuiet);
   picture.add_paragraph(legend_text(limits), "", svg::kQuiet);
   for (std::size_t i = 0; i < limits.maps.size(); ++i) {
     picture.add_space();

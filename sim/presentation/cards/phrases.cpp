@@ -85,6 +85,11 @@ std::string setting(std::string_view value) {
   return fmt::format("{} {}", value.substr(0, unit), value.substr(unit) == "us" ? "µs" : value.substr(unit));
 }
 
+std::string capitalised(std::string text) {
+  if (!text.empty() && 'a' <= text[0] && text[0] <= 'z') text[0] = static_cast<char>(text[0] - 'a' + 'A');
+  return text;
+}
+
 std::string uncapitalised(std::string label) {
   const auto is_capital = [](char letter) { return 'A' <= letter && letter <= 'Z'; };
   if (std::ranges::count_if(label.substr(0, label.find(' ')), is_capital) == 1 && is_capital(label[0]))

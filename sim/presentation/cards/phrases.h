@@ -23,6 +23,8 @@ const std::string& node(const run_file::RunFile& file, NodeId id);
 std::string nodes(const run_file::RunFile& file, std::span<const NodeId> ids);
 // A value in the scenario language: "150ms..300ms" becomes "150 ms to 300 ms", and "true" becomes "on".
 std::string setting(std::string_view value);
+// The first letter becomes a capital.
+std::string capitalised(std::string text);
 // "Lease duration" becomes "lease duration". "TLS version" and "CheckQuorum" stay.
 std::string uncapitalised(std::string label);
 // "RequestVote" and "request_vote" become "request vote". "CONNACK" stays.

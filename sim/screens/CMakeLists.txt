@@ -1,0 +1,1 @@
+orrery_library(screens cold LINKS orrery_editing nlohmann_json::nlohmann_json PRIVATE_LINKS orrery_export orrery_moves)

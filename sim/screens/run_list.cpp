@@ -1,0 +1,182 @@
+#include "screens/run_list.h"
+
+#include <algorithm>
+#include <array>
+
+#include <fmt/format.h>
+
+#include "editing/run_changes.h"
+#include "input/input_report.h"
+#include "presentation/cards/phrases.h"
+
+namespace orrery::screens {
+
+namespace {
+
+// Undo reaches the older ones.
+constexpr std::size_t kLatestTexts = 12;
+// A longer change is only counted.
+constexpr std::size_t kChangeLettersMax = 48;
+
+// "a crash", "an outage", "two crashes"
+std::string counted_faults(std::size_t count, const std::string& noun) {
+  constexpr std::array kNumbers{"two", "three", "four", "five", "six", "seven", "eight", "nine"};
+  if (count == 1) return (std::string_view("aeiou").find(noun.front()) == std::string_view::npos ? "a " : "an ") + noun;
+  // The plural belongs to the first noun: "losses of power".
+  const std::size_t end = std::min(noun.find(" of "), noun.size());
+  const std::string_view head(noun.data(), end);
+  const char* ending = head.ends_with("s") || head.ends_with("sh") || head.ends_with("ch") ? "es" : "s";
+  return fmt::format("{} {}{}{}", count - 2 < kNumbers.size() ? kNumbers.at(count - 2) : std::to_string(count), head,
+                     ending, noun.substr(end));
+}
+
+std::vector<std::string> added_fault_phrases(const Scenario& before, const Scenario& after, std::size_t& total) {
+  std::vector<std::string> nouns, phrases;
+  for (const Fault& fault : after.faults)
+    if (fault.is_enabled && std::ranges::count(before.faults, fault.id, &Fault::id) == 0)
+      nouns.push_back(noun_of(*fault.verb));
+  total = nouns.size();
+  while (!nouns.empty()) {
+    const std::string noun = nouns.front();
+    phrases.push_back(counted_faults(std::erase(nouns, noun), noun));
+  }
+  return phrases;
+}
+
+std::optional<Scenario> scenario_in(const Source& source, const std::string& variant) {
+  auto loaded = load_scenario_text(source.scenario_text(), {variant, source.overrides});
+  if (!loaded) return std::nullopt;
+  return *std::move(loaded);
+}
+
+}  // namespace
+
+std::string changes_phrase(const Scenario& before, const Scenario& after) {
+  std::size_t faults = 0;
+  std::vector<std::string> phrases = added_fault_phrases(before, after, faults);
+  Scenario rest = after;
+  std::erase_if(rest.faults,
+                [&](const Fault& one) { return std::ranges::count(before.faults, one.id, &Fault::id) == 0; });
+  std::vector<std::string> lines = gui::changesInWords(before, 0, rest, 0);
+  // A fault near the end of a run lengthens it.
+  if (faults > 0) std::erase_if(lines, [](const std::string& line) { return line.starts_with(gui::kRunLengthWords); });
+  if (lines.size() == 1 && lines.front().size() <= kChangeLettersMax)
+    phrases.push_back(scene::phrase::uncapitalised(lines.front()));
+  else if (!lines.empty())
+    phrases.push_back(counted_noun(lines.size(), phrases.empty() ? "change" : "other change"));
+  if (before.seed != after.seed) phrases.push_back(fmt::format("seed {}", after.seed));
+  std::string all;
+  for (std::size_t i = 0; i < phrases.size(); ++i)
+    all += (i == 0 ? "" : i + 1 == phrases.size() ? " and " : ", ") + phrases[i];
+  return all;
+}
+
+std::size_t RunList::text_for(const Run& run) {
+  const auto is_same = [&](const Text& one) {
+    return one.document == run.document && one.source.text == run.source.text &&
+           one.source.overrides == run.source.overrides;
+  };
+  if (const auto known = std::ranges::find_if(texts_, is_same); known != texts_.end())
+    return static_cast<std::size_t>(known - texts_.begin());
+
+  const std::optional<Scenario> scenario = scenario_in(run.source, run.source.variant);
+  Text text{run.source, run.document, texts_.size(), run.title};
+  if (scenario) text.variants = scenario->variants;
+  if (!run.parent || !contains(*run.parent)) {
+    texts_.push_back(std::move(text));
+    return texts_.size() - 1;
+  }
+  const std::size_t parent = texts_of_runs_.at(*run.parent).first;
+  if (texts_[parent].document != run.document) {
+    origins_.emplace(run.document, origin_of(*run.parent).value_or(*run.parent));
+  } else if (!run.title.empty()) {
+    const std::string& earlier = texts_[parent].changes;
+    text.title =
+        fmt::format("with {}{}", earlier.empty() ? "" : earlier + " and ", scene::phrase::uncapitalised(run.title));
+  } else {
+    text.base = texts_[parent].base;
+    const std::optional<Scenario> base = scenario_in(texts_[text.base].source, run.source.variant),
+                                  previous = scenario_in(texts_[parent].source, run.source.variant);
+    text.changes = base && scenario ? changes_phrase(*base, *scenario) : "changes";
+    // A comment or the place of a card gives the same run, and so no new entry.
+    if (previous && scenario && changes_phrase(*previous, *scenario).empty()) {
+      texts_[parent].source = run.source;
+      texts_[parent].variants = text.variants;
+      texts_[parent].runs.clear();
+      return parent;
+    }
+  }
+  texts_.push_back(std::move(text));
+  return texts_.size() - 1;
+}
+
+void RunList::add(const Run& run) {
+  if (contains(run.id)) return;
+  const std::size_t position = text_for(run);
+  texts_[position].runs[run.source.variant] = run.id;
+  texts_of_runs_.emplace(run.id, std::pair(position, run.source.variant));
+}
+
+std::string RunList::plain_name(std::size_t position, const std::string& variant) const {
+  const Text& text = texts_.at(position);
+  const std::string& title = texts_.at(text.base).title;
+  std::string name;
+  // A copy is about its own variant.
+  if (const auto found = std::ranges::find(text.variants, variant, &Variant::id);
+      found != text.variants.end() && (!origins_.contains(text.document) || variant != text.source.variant))
+    name = found->title.empty() ? found->id : found->title;
+  if (!title.empty()) name += name.empty() ? title : ", " + scene::phrase::uncapitalised(title);
+  if (!text.changes.empty())
+    name += fmt::format("{}{}",
+                        title.starts_with("with ") ? " and "
+                        : name.empty()             ? "with "
+                                                   : ", with ",
+                        text.changes);
+  return name.empty() ? "Original" : scene::phrase::capitalised(name);
+}
+
+// Two crashes of different nodes would have the same name.
+std::string RunList::name_at(std::size_t position, const std::string& variant) const {
+  const std::string name = plain_name(position, variant);
+  std::size_t earlier = 0;
+  for (std::size_t other = 0; other < position; ++other) earlier += plain_name(other, variant) == name ? 1 : 0;
+  return earlier == 0 ? name : fmt::format("{} ({})", name, earlier + 1);
+}
+
+std::string RunList::name_of(int id) const {
+  if (!contains(id)) return {};
+  const auto& [position, variant] = texts_of_runs_.at(id);
+  return name_at(position, variant);
+}
+
+std::vector<RunList::Entry> RunList::entries(int shown) const {
+  if (!contains(shown)) return {};
+  const auto& [shown_text, shown_variant] = texts_of_runs_.at(shown);
+  std::vector<Entry> all;
+  for (std::size_t position = 0; position < texts_.size(); ++position) {
+    const Text& text = texts_[position];
+    const bool is_main = position == 0 || position == shown_text;
+    if (!is_main && position + kLatestTexts < texts_.size()) continue;
+    std::vector<std::string> variants;
+    for (const Variant& variant : text.variants) variants.push_back(variant.id);
+    if (variants.empty()) variants.push_back(text.source.variant);
+    for (const std::string& variant : variants) {
+      const auto run = text.runs.find(variant);
+      if (run == text.runs.end() && (!is_main || origins_.contains(text.document))) continue;
+      Entry entry{name_at(position, variant), text.source, text.document};
+      entry.source.variant = variant;
+      if (run != text.runs.end()) entry.id = run->second;
+      entry.is_shown = position == shown_text && variant == shown_variant;
+      all.push_back(std::move(entry));
+    }
+  }
+  return all;
+}
+
+std::optional<int> RunList::origin_of(int id) const {
+  if (!contains(id)) return std::nullopt;
+  const auto origin = origins_.find(texts_.at(texts_of_runs_.at(id).first).document);
+  return origin == origins_.end() ? std::nullopt : std::optional(origin->second);
+}
+
+}  // namespace orrery::screens
