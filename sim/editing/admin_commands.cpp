@@ -266,6 +266,8 @@ class CommandFinder {
   void addMember(const Offered& one) {
     const GroupSpec& group = one.receivers;
     const std::vector<bool> now = members(one), atEnd = members(one, moment_.file.last());
+    // A spare has a command of its own, which would do the same.
+    if (group_ == &group && node_ != kNoNode && !now[setOf(group, node_)]) return;
     AdminCommand command{std::string(one.offer.add_label)};
     for (std::size_t set = 0; set < now.size(); ++set) {
       // A spare that the scenario adds later is left to it.

@@ -123,7 +123,7 @@ Part Remedies::edit_button(const Json& remedy, bool is_best) {
                       "Write this remedy into the scenario, and run it", [this, repaired, name, step] {
                         // A later result must not displace the card of an applied remedy.
                         if (!is_mapping()) stop();
-                        requests().add(EditText{repaired->text, name, step});
+                        requests().add(EditText{repaired->text, name, step, searched().id});
                       });
   apply.is_strong = is_best && applied == nullptr;
   return disabled(std::move(apply), repaired ? "" : repaired.error());

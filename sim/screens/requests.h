@@ -43,6 +43,7 @@ struct EditText {
 
   std::string text, name;
   Step step = Step::apply;
+  int before_id = 0;  // as in ShownRun: the run without any remedy
 };
 
 // The run becomes a document of its own, from which Back returns to the user's.

@@ -43,6 +43,10 @@ std::vector<std::string> added_fault_phrases(const Scenario& before, const Scena
   return phrases;
 }
 
+std::string both(const std::string& first, const std::string& second) {
+  return first.empty() || second.empty() ? first + second : first + " and " + second;
+}
+
 std::optional<Scenario> scenario_in(const Source& source, const std::string& variant) {
   auto loaded = load_scenario_text(source.scenario_text(), {variant, source.overrides});
   if (!loaded) return std::nullopt;
@@ -90,10 +94,11 @@ std::size_t RunList::text_for(const Run& run) {
   if (texts_[parent].document != run.document) {
     origins_.emplace(run.document, origin_of(*run.parent).value_or(*run.parent));
   } else if (!run.title.empty()) {
-    const std::string& earlier = texts_[parent].changes;
-    text.title =
-        fmt::format("with {}{}", earlier.empty() ? "" : earlier + " and ", scene::phrase::uncapitalised(run.title));
+    text.title = texts_[parent].title;
+    text.settled = both(both(texts_[parent].settled, texts_[parent].changes), scene::phrase::uncapitalised(run.title));
   } else {
+    text.title = texts_[parent].title;
+    text.settled = texts_[parent].settled;
     text.base = texts_[parent].base;
     const std::optional<Scenario> base = scenario_in(texts_[text.base].source, run.source.variant),
                                   previous = scenario_in(texts_[parent].source, run.source.variant);
@@ -119,19 +124,13 @@ void RunList::add(const Run& run) {
 
 std::string RunList::plain_name(std::size_t position, const std::string& variant) const {
   const Text& text = texts_.at(position);
-  const std::string& title = texts_.at(text.base).title;
-  std::string name;
-  // A copy is about its own variant.
+  std::string name = text.title;
+  // A title says enough, as long as the user has not chosen another variant.
   if (const auto found = std::ranges::find(text.variants, variant, &Variant::id);
-      found != text.variants.end() && (!origins_.contains(text.document) || variant != text.source.variant))
-    name = found->title.empty() ? found->id : found->title;
-  if (!title.empty()) name += name.empty() ? title : ", " + scene::phrase::uncapitalised(title);
-  if (!text.changes.empty())
-    name += fmt::format("{}{}",
-                        title.starts_with("with ") ? " and "
-                        : name.empty()             ? "with "
-                                                   : ", with ",
-                        text.changes);
+      found != text.variants.end() && (name.empty() || variant != text.source.variant))
+    name = (found->title.empty() ? found->id : found->title) + (name.empty() ? "" : ", " + scene::phrase::uncapitalised(name));
+  if (const std::string changes = both(text.settled, text.changes); !changes.empty())
+    name += (name.empty() ? "with " : ", with ") + changes;
   return name.empty() ? "Original" : scene::phrase::capitalised(name);
 }
 

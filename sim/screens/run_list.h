@@ -42,8 +42,9 @@ class RunList {
   struct Text {
     Source source;
     int document = 0;
-    std::size_t base = 0;  // the position of the text whose name its own continues; its own position if it has a title
-    std::string title = {}, changes = {};
+    std::size_t base = 0;  // the position of the original, copy or remedy from which its changes are counted
+    std::string title = {};  // of the copy to which it belongs
+    std::string settled = {}, changes = {};  // up to its base, and since then
     std::vector<Variant> variants = {};
     std::map<std::string, int> runs = {};  // the latest of each variant
   };
