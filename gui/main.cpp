@@ -19,9 +19,9 @@
 #include "views/common/look.h"
 #include "views/common/text_equivalent.h"
 #include "views/editor/editor_desk.h"
+#include "views/window/analysis_desk.h"
 #include "views/window/main_window.h"
 #include "views/window/program_bar.h"
-#include "views/window/remedy_desk.h"
 #include "views/window/run_room.h"
 #include "window_command.h"
 
@@ -41,7 +41,7 @@ void exitWithoutDisplay(QtMsgType type, const QMessageLogContext&, const QString
 
 // A remedy's lesson opens in a process of its own, so the user's document and runs stay as they are.
 void openLessonsInNewWindows(orrery::gui::MainWindow& window, const QProcessEnvironment& environment) {
-  using orrery::gui::RemedyDesk;
+  using orrery::gui::AnalysisDesk;
   const auto open = [&window, environment](const QString& name) {
     QProcess process;
     process.setProgram(QApplication::applicationFilePath());
@@ -50,7 +50,7 @@ void openLessonsInNewWindows(orrery::gui::MainWindow& window, const QProcessEnvi
     if (process.startDetached()) return window.room()->showDone(QObject::tr("Opening %1 in a new window").arg(name));
     window.room()->showFailure(QObject::tr("Cannot open a new window: %1").arg(process.errorString()));
   };
-  QObject::connect(&window.remedies(), &RemedyDesk::lessonWanted, &window, open);
+  QObject::connect(&window.analysis(), &AnalysisDesk::lessonWanted, &window, open);
 }
 
 }  // namespace

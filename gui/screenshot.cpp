@@ -19,12 +19,11 @@
 #include "views/panels/charts.h"
 #include "views/panels/panel.h"
 #include "views/panels/panel_view.h"
-#include "views/panels/remedy_panel.h"
 #include "views/stage/stage.h"
+#include "views/window/analysis_desk.h"
 #include "views/window/import_dialog.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"
-#include "views/window/weak_points_dialog.h"
 #include "window_command.h"
 
 namespace orrery::gui {
@@ -47,9 +46,7 @@ void whenCharted(MainWindow& window, std::function<void()> act) {
   const bool isMeasuring = (window.room() != nullptr && window.room()->claims().isBusy()) ||
                            (window.challengeRoom() != nullptr && window.challengeRoom()->isBusy()) ||
                            (window.compareRoom() != nullptr && window.compareRoom()->claims().isBusy());
-  const bool isSearching =
-      window.weakPoints().isBusy() || window.importDialog().isBusy() ||
-      std::ranges::any_of(window.findChildren<RemedyPanel*>(), &RemedyPanel::isBusy);
+  const bool isSearching = window.analysis().session().isBusy() || window.importDialog().isBusy();
   if (areRead && !isSearching && !isMeasuring && !isAnyComputing(window.findChildren<ChartsView*>())) return act();
   QTimer::singleShot(kLookEveryMs, &window, [&window, act] { whenCharted(window, act); });
 }
@@ -64,7 +61,7 @@ int write(MainWindow& window, const WindowCommand& command) {
     error = window.importDialog().error();
     if (error.isEmpty()) error = saveImage(command.screenshot, window.importDialog().grab());
   } else {
-    error = saveImage(command.screenshot, command.view == kWeakPointsView ? window.weakPoints().grab() : window.grab());
+    error = saveImage(command.screenshot, window.grab());
   }
   if (error.isEmpty()) return 0;
   cli::complain(error.toStdString(), "gui");
@@ -97,8 +94,8 @@ class FreeView {
 
 // Why there is nothing to take a picture of, in one line; empty where there is.
 QString findMissing(const RunRoom& room, const WindowCommand& command) {
-  const bool hasView = command.view.isEmpty() || command.view == QLatin1String("editor") ||
-                       command.view == kWeakPointsView || room.views().contains(command.view);
+  const bool hasView =
+      command.view.isEmpty() || command.view == QLatin1String("editor") || room.views().contains(command.view);
   if (!hasView) return room.missingViewText(command.view);
   for (const auto& [option, time] : {std::pair("--seek", command.seek), std::pair("--until", command.until)})
     if (const QString beyond = time ? room.session().findBeyond(*time) : QString(); !beyond.isEmpty())

@@ -23,6 +23,7 @@
 #include "scenario/document/text_file.h"
 #include "scenario/language/language.h"
 #include "scenario/picture_name.h"
+#include "screens/analysis.h"
 #include "views/panels/panel.h"
 
 namespace orrery::gui {
@@ -58,7 +59,7 @@ QSize readSize(const std::string& text) {
 std::string readView(const std::string& name, WindowCommand& command) {
   std::vector<std::string> known{"stage", "gallery", "editor"};
   for (const Panel& panel : panels()) known.push_back(panel_name(panel.id.toStdString()));
-  known.insert(known.end(), {"remedies", "weak-points"});
+  for (const auto& tab : screens::Analysis::kTabs) known.emplace_back(tab.id);
   if (std::ranges::count(known, panel_name(name)) > 0) {
     command.view = qt(panel_id(name));
     return {};

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include <QFont>
 #include <QPointer>
 
 #include "editing/branch_scenario.h"
@@ -14,7 +13,7 @@
 
 namespace orrery::gui {
 
-Branches::Branches(QString program, QObject* parent) : QAbstractItemModel(parent), program_(std::move(program)) {}
+Branches::Branches(QString program, QObject* parent) : QObject(parent), program_(std::move(program)) {}
 
 Branches::~Branches() = default;
 
@@ -27,7 +26,8 @@ int Branches::run(const RunOrder& order, std::optional<int> document) {
   auto trunk = std::make_unique<Branch>();
   trunk->document = document.value_or(trunk->document);
   trunk->name = order.variant.isEmpty() ? tr("original run") : tr("variant %1").arg(order.variant);
-  if (!order.results.isEmpty()) trunk->name = tr("%1, seed %2").arg(order.level, QString::number(order.seed));
+  if (!order.results.isEmpty())
+    trunk->title = trunk->name = tr("%1, seed %2").arg(order.level, QString::number(order.seed));
   trunk->order = order;
   const int number = add(std::move(trunk));
   start(number);
@@ -36,7 +36,7 @@ int Branches::run(const RunOrder& order, std::optional<int> document) {
 
 int Branches::take(const QString& path, const RunOrder& order, const QString& name) {
   auto trunk = std::make_unique<Branch>();
-  trunk->name = name;
+  trunk->title = trunk->name = name;
   trunk->order = order;
   trunk->path = path;
   trunk->progress = Progress::ended;
@@ -49,6 +49,7 @@ int Branches::branchOff(int from, const RunOrder& order, const QString& name, st
   branch->document = document.value_or(documentOf(from));
   branch->parent = from;
   branch->name = name;
+  if (branch->document != documentOf(from)) branch->title = name;
   branch->order = order;
   branch->at = at;
   const int number = add(std::move(branch));
@@ -56,6 +57,43 @@ int Branches::branchOff(int from, const RunOrder& order, const QString& name, st
   start(number);  // which may ask for the programs that the check needs too
   if (alive != nullptr) checkStoredRun(from);
   return number;
+}
+
+int Branches::runAside(int from, const RunOrder& order, const QString& remedy) {
+  for (int other = count() - 1; other >= 0; --other)
+    if (one(other).order == order && progress(other) != Progress::failed) return other;
+  const int added = branchOff(from, order, remedy.isEmpty() ? tr("a tested cause") : remedy, std::nullopt);
+  if (!remedy.isEmpty()) setRemedy(added, from);
+  all_[static_cast<std::size_t>(added)]->isAside = true;
+  return added;
+}
+
+std::vector<int> Branches::earlierInDocument(int branch) const {
+  std::vector<int> earlier;
+  for (auto parent = parentOf(branch); parent; parent = parentOf(*parent))
+    if (documentOf(*parent) == documentOf(branch)) earlier.push_back(*parent);
+  return earlier;
+}
+
+std::optional<int> Branches::findVariant(int branch, const QString& variant) const {
+  const auto own = run_file::RunFile::open(path(branch).toStdString());
+  for (int other = 0; own && other < count(); ++other) {
+    if (order(other).variant != variant) continue;
+    const auto file = run_file::RunFile::open(path(other).toStdString());
+    if (file && !file->fingerprint().empty() && file->head().source == own->head().source &&
+        file->head().seed == own->head().seed && file->head().overrides == own->head().overrides)
+      return other;
+  }
+  return std::nullopt;
+}
+
+std::optional<int> Branches::findOtherVariant(int branch) const {
+  for (int other = 0; other < count(); ++other) {
+    const RunOrder &theirs = order(other), &own = order(branch);
+    if (theirs.variant != own.variant && theirs.set == own.set && theirs.seed == own.seed && !path(other).isEmpty())
+      return other;
+  }
+  return std::nullopt;
 }
 
 std::optional<int> Branches::findOfBatch(const RunOrder& order) const {
@@ -74,10 +112,8 @@ std::optional<int> Branches::findOfBatch(const RunOrder& order) const {
 void Branches::checkStoredRun(int number) {
   Branch& branch = *all_[static_cast<std::size_t>(number)];
   if (branch.child != nullptr || branch.check != nullptr) return;
-  branch.check = std::make_unique<ReproductionCheck>(program_, branch.path, [this, number] {
-    changed(number);
-    emit warned(warning(number));
-  });
+  branch.check =
+      std::make_unique<ReproductionCheck>(program_, branch.path, [this, number] { emit warned(warning(number)); });
 }
 
 QString Branches::warning(int number) const {
@@ -87,10 +123,7 @@ QString Branches::warning(int number) const {
 }
 
 int Branches::add(std::unique_ptr<Branch> branch) {
-  const int row = static_cast<int>(childrenOf(branch->parent).size());
-  beginInsertRows(branch->parent ? indexOf(*branch->parent) : QModelIndex(), row, row);
   all_.push_back(std::move(branch));
-  endInsertRows();
   return count() - 1;
 }
 
@@ -100,20 +133,20 @@ void Branches::start(int number) {
   connect(branch.child.get(), &ChildRun::opened, this, [this, number, &branch](const QString& path) {
     branch.path = path;
     branch.progress = Progress::running;
-    changed(number);
+    emit changed(number);
     emit opened(number);
     if (const QString text = warning(number); !text.isEmpty()) emit warned(text);
   });
   connect(branch.child.get(), &ChildRun::ended, this, [this, number, &branch] {
     branch.progress = Progress::ended;
-    changed(number);
+    emit changed(number);
   });
   connect(branch.child.get(), &ChildRun::failed, this, [this, number, &branch](const QString& why) {
     branch.progress = Progress::failed;
-    branch.why = why;
-    changed(number);
+    emit changed(number);
     emit failed(number, why);
   });
+  emit changed(number);
   branch.child->start();
 }
 
@@ -122,8 +155,7 @@ void Branches::cancel(int number) {
   if (branch.child == nullptr || !branch.child->isRunning()) return;
   branch.child->cancel();
   branch.progress = branch.path.isEmpty() ? Progress::failed : Progress::ended;
-  branch.why = tr("the run was cancelled");
-  changed(number);
+  emit changed(number);
 }
 
 scene::Precedent Branches::precedentOf(int branch) const {
@@ -139,78 +171,26 @@ bool Branches::isAnyStarting() const {
                      [](const auto& branch) { return branch->progress == Progress::starting; });
 }
 
-void Branches::changed(int branch) { emit dataChanged(indexOf(branch), indexOf(branch)); }
-
 void Branches::setShown(int branch) {
   if (!isOfBatch(branch)) lastOwn_ = branch;
-  const int before = shown_;
   shown_ = branch;
-  changed(before);
-  changed(branch);
 }
 
-std::vector<int> Branches::childrenOf(std::optional<int> parent) const {
-  std::vector<int> found;
-  for (int i = 0; i < count(); ++i)
-    if (one(i).parent == parent) found.push_back(i);
-  return found;
-}
-
-QModelIndex Branches::indexOf(int branch) const {
-  const std::vector<int> siblings = childrenOf(one(branch).parent);
-  const auto at = std::find(siblings.begin(), siblings.end(), branch);
-  return createIndex(static_cast<int>(at - siblings.begin()), 0, static_cast<quintptr>(branch));
-}
-
-QModelIndex Branches::index(int row, int column, const QModelIndex& parent) const {
-  if (column != 0 || row < 0) return {};
-  const std::vector<int> children = childrenOf(parent.isValid() ? std::optional(branchAt(parent)) : std::nullopt);
-  if (row >= static_cast<int>(children.size())) return {};
-  return createIndex(row, 0, static_cast<quintptr>(children[static_cast<std::size_t>(row)]));
-}
-
-QModelIndex Branches::parent(const QModelIndex& index) const {
-  if (!index.isValid()) return {};
-  const auto above = one(branchAt(index)).parent;
-  return above ? indexOf(*above) : QModelIndex();
-}
-
-int Branches::rowCount(const QModelIndex& parent) const {
-  return static_cast<int>(childrenOf(parent.isValid() ? std::optional(branchAt(parent)) : std::nullopt).size());
-}
-
-int Branches::columnCount(const QModelIndex&) const { return 1; }
-
-QVariant Branches::data(const QModelIndex& index, int role) const {
-  if (!index.isValid()) return {};
-  const int number = branchAt(index);
-  const Branch& branch = one(number);
-  switch (role) {
-    case Qt::DisplayRole: {
-      QString text = branch.parent ? branch.name : capitalised(branch.name);
-      if (!branch.parent && !warning(number).isEmpty()) text += tr(" · not reproduced");
-      if (branch.at) text = tr("%1: %2").arg(QString::fromStdString(to_text(*branch.at)), text);
-      switch (branch.progress) {
-        case Progress::starting: return text + tr(" · starting");
-        case Progress::running: return text + tr(" · running");
-        case Progress::failed: return text + tr(" · ✗ failed");
-        case Progress::ended: return text;
-      }
-      return text;
-    }
-    case Qt::ToolTipRole:
-      return data(index, Qt::DisplayRole).toString() + QLatin1Char('\n') +
-             (branch.why.isEmpty() ? tr("Press Enter to show this run") : branch.why);
-    case Qt::FontRole:
-      if (number == shown_) {
-        QFont bold;
-        bold.setBold(true);
-        return bold;
-      }
-      return {};
-    case Qt::AccessibleTextRole: return number == shown_ ? tr("%1, shown").arg(branch.name) : branch.name;
-    default: return {};
+const screens::RunList& Branches::runs() {
+  for (int number = 0; number < count(); ++number) {
+    const Branch& branch = one(number);
+    if (runs_.contains(number) || branch.path.isEmpty()) continue;
+    const auto file = run_file::RunFile::open(branch.path.toStdString());
+    if (!file) continue;
+    const run_file::Head& head = file->head();
+    runs_.add(
+        {number,
+         branch.remedied ? branch.remedied : branch.parent,
+         {branch.order.scenario.toStdString(), scenarioOfBranch(head).value_or(head.source), head.variant, head.seed},
+         branch.document,
+         (branch.remedied ? branch.name : branch.title).toStdString()});
   }
+  return runs_;
 }
 
 namespace {

@@ -1,21 +1,22 @@
-// The runs that came of one another: a run, and what became of it with one thing changed or broken. A tree; each branch
-// is named by what was done, and its run file lives as long as the tree.
+// The runs that came of one another: a run, and what became of it with one thing changed or broken. The run file of
+// each branch lives as long as the tree. The user sees them as one list of runs.
 #pragma once
 
 #include <memory>
 #include <vector>
 
-#include <QAbstractItemModel>
+#include <QObject>
 
 #include "core/time.h"
 #include "models/variant_edit.h"
 #include "presentation/claim/claim.h"
 #include "presenters/child_run.h"
 #include "presenters/reproduction_check.h"
+#include "screens/run_list.h"
 
 namespace orrery::gui {
 
-class Branches final : public QAbstractItemModel {
+class Branches final : public QObject {
   Q_OBJECT
  public:
   enum class Progress { starting, running, ended, failed };
@@ -30,14 +31,16 @@ class Branches final : public QAbstractItemModel {
 
   // A trunk: a run that is to begin, or a file that was there before. Gives its number.
   int run(const RunOrder& order, std::optional<int> document = {});
+  // The list calls such a file by its name, unless that is empty.
   int take(const QString& path, const RunOrder& order, const QString& name);
   // Runs the order as a branch of another; `at` is when it leaves that one, nothing where the two may differ from the
   // start on. Gives its number.
   int branchOff(int from, const RunOrder& order, const QString& name, std::optional<Instant> at,
                 std::optional<int> document = {});
 
-  // A branch that is run only to be compared, and is not to replace the one that is shown.
-  void setAside(int branch) { all_[static_cast<std::size_t>(branch)]->isAside = true; }
+  // A branch that is run only to be compared, and is not to replace the one that is shown. An earlier run of this order
+  // is used again. `remedy` is the name of the change, or empty.
+  int runAside(int from, const RunOrder& order, const QString& remedy);
   bool isAside(int branch) const { return one(branch).isAside; }
 
   // Whether a fault or command began the branch, so that it should play on from there. True only once.
@@ -72,6 +75,12 @@ class Branches final : public QAbstractItemModel {
   QString path(int branch) const;
   Progress progress(int branch) const { return one(branch).progress; }
   std::optional<int> parentOf(int branch) const { return one(branch).parent; }
+  // Its ancestors that are runs of the same document, the latest first.
+  std::vector<int> earlierInDocument(int branch) const;
+  // A finished branch that differs from this one only in its variant.
+  std::optional<int> findVariant(int branch, const QString& variant) const;
+  // The first readable branch that was ordered like this one, but with another variant.
+  std::optional<int> findOtherVariant(int branch) const;
   // The edits of one sort that led to a branch without interruption: of settings, of the load, of faults, or of groups
   // and links. Edits that leave the run as it is do not interrupt them.
   struct Series {
@@ -86,23 +95,22 @@ class Branches final : public QAbstractItemModel {
   void cancel(int branch);
   bool isAnyStarting() const;
 
-  // The branch that is shown: it is marked.
   void setShown(int branch);
   int shown() const { return shown_; }
 
-  QModelIndex indexOf(int branch) const;
-  static int branchAt(const QModelIndex& index) { return static_cast<int>(index.internalId()); }
-  QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
-  QModelIndex parent(const QModelIndex& index) const override;
-  int rowCount(const QModelIndex& parent = {}) const override;
-  int columnCount(const QModelIndex& parent = {}) const override;
-  QVariant data(const QModelIndex& index, int role) const override;
+  // It has every branch whose run file can be read.
+  const screens::RunList& runs();
+  // The list then names the branch as a remedy for that earlier one. Call it before the branch has opened.
+  void setRemedy(int branch, int before) { all_[static_cast<std::size_t>(branch)]->remedied = before; }
+  // The same for a trunk that is not the scenario as it stands.
+  void setTitle(int branch, const QString& title) { all_[static_cast<std::size_t>(branch)]->title = title; }
 
   // What was changed from one order to the next: "seed 7", "system.server.count = 5, +2 more". `textBefore` is what the
   // first was run from, with what was set; an edited text is held against it.
   static QString changeText(const RunOrder& before, const RunOrder& after, const QString& textBefore);
 
  signals:
+  void changed(int branch);                     // it was started, or its progress differs
   void opened(int branch);                      // its run file can be read from now on
   void failed(int branch, const QString& why);  // no run, or no more of it
   // Branches start from a stored run that this version does not reproduce. Repeated after each `opened`.
@@ -111,11 +119,11 @@ class Branches final : public QAbstractItemModel {
  private:
   struct Branch {
     std::optional<int> parent;
-    QString name, path;
+    QString name, title, path;
+    std::optional<int> remedied;
     RunOrder order;
     std::unique_ptr<ChildRun> child;
     Progress progress = Progress::starting;
-    QString why;  // of failed
     std::optional<Instant> at;
     std::optional<scene::Precedent> legacy;
     scene::Precedent precedent;
@@ -125,16 +133,15 @@ class Branches final : public QAbstractItemModel {
   };
 
   const Branch& one(int branch) const { return *all_[static_cast<std::size_t>(branch)]; }
-  std::vector<int> childrenOf(std::optional<int> parent) const;
   int add(std::unique_ptr<Branch> branch);
   void start(int branch);
   void checkStoredRun(int branch);
   // Why the stored run at the root of the branch is not reproduced; empty if it is, or if that is not yet known.
   QString warning(int branch) const;
-  void changed(int branch);
 
   QString program_;
   std::vector<std::unique_ptr<Branch>> all_;  // each after its parent
+  screens::RunList runs_;
   int shown_ = 0;
   std::optional<int> lastOwn_;
 };

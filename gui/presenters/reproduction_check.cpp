@@ -21,8 +21,8 @@ ReproductionCheck::ReproductionCheck(const QString& program, const QString& runF
   arguments << scenarioOptions(order) << order.scenario << ProgramChoices::instance().argumentsFor(order, false);
   if (const auto result = file->result(); result && ProgramChoices::instance().differFrom(result->programs)) {
     warning_ = QObject::tr(
-        "The stored run was recorded with another version of the program. Branches may differ from it before they "
-        "branch off.");
+        "The stored run was recorded with another version of the program. A changed run may differ from it even "
+        "before the change.");
     return;
   }
 
@@ -32,7 +32,7 @@ ReproductionCheck::ReproductionCheck(const QString& program, const QString& runF
     const std::string fingerprint = result[u"runs"][0][u"fingerprint"].toString().toStdString();
     // If the scenario cannot be run, the branch fails with its own error.
     if (fingerprint.empty() || fingerprint == stored) return;
-    warning_ = QObject::tr("%1. Branches may differ from the stored run before they branch off.")
+    warning_ = QObject::tr("%1. A changed run may differ from the stored run even before the change.")
                    .arg(QString::fromStdString(run_file::not_reproduced_text(version, stored)));
     onMismatch();
   };

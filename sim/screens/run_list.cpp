@@ -128,7 +128,8 @@ std::string RunList::plain_name(std::size_t position, const std::string& variant
   // A title says enough, as long as the user has not chosen another variant.
   if (const auto found = std::ranges::find(text.variants, variant, &Variant::id);
       found != text.variants.end() && (name.empty() || variant != text.source.variant))
-    name = (found->title.empty() ? found->id : found->title) + (name.empty() ? "" : ", " + scene::phrase::uncapitalised(name));
+    name = (found->title.empty() ? found->id : found->title) +
+           (name.empty() ? "" : ", " + scene::phrase::uncapitalised(name));
   if (const std::string changes = both(text.settled, text.changes); !changes.empty())
     name += (name.empty() ? "with " : ", with ") + changes;
   return name.empty() ? "Original" : scene::phrase::capitalised(name);

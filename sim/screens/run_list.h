@@ -42,7 +42,7 @@ class RunList {
   struct Text {
     Source source;
     int document = 0;
-    std::size_t base = 0;  // the position of the original, copy or remedy from which its changes are counted
+    std::size_t base = 0;    // the position of the original, copy or remedy from which its changes are counted
     std::string title = {};  // of the copy to which it belongs
     std::string settled = {}, changes = {};  // up to its base, and since then
     std::vector<Variant> variants = {};

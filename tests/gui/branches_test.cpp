@@ -1,6 +1,5 @@
 #include "presenters/branches.h"
 
-#include <QAbstractItemModelTester>
 #include <QFile>
 #include <QSettings>
 #include <QSignalSpy>
@@ -29,9 +28,8 @@ void waitForEnd(const Branches& branches, int branch) {
   REQUIRE(QTest::qWaitFor([&] { return branches.progress(branch) == Branches::Progress::ended; }, test::kPatienceMs));
 }
 
-TEST_CASE("branches stand under what they came of, and the one shown is told") {
+TEST_CASE("branches know what they came of, and the list of runs names them") {
   Branches branches(ORRERY_PROGRAM);
-  const QAbstractItemModelTester tester(&branches, QAbstractItemModelTester::FailureReportingMode::Fatal);
   branches.run({kScenario, 1, {}, {}});
   waitForEnd(branches, 0);
   const int crashed = branches.branchOff(0, {kScenario, 1, {}, {kBroken}}, "crash server-1", Instant::at(200_ms));
@@ -40,12 +38,11 @@ TEST_CASE("branches stand under what they came of, and the one shown is told") {
   CHECK(branches.isAnyStarting());
   for (const int branch : {crashed, other, deeper}) waitForEnd(branches, branch);
   CHECK_FALSE(branches.isAnyStarting());
-  CHECK(branches.rowCount() == 1);
-  CHECK(branches.rowCount(branches.indexOf(0)) == 2);
-  CHECK(branches.parent(branches.indexOf(deeper)) == branches.indexOf(crashed));
-  CHECK(branches.indexOf(crashed).data().toString() == "0.200 s: crash server-1");
-  branches.setShown(deeper);
-  CHECK(branches.indexOf(deeper).data(Qt::AccessibleTextRole).toString() == "seed 3, shown");
+  CHECK(branches.parentOf(other) == 0);
+  CHECK(branches.parentOf(deeper) == crashed);
+  CHECK(branches.runs().name_of(0) == "Original");
+  CHECK(branches.runs().name_of(crashed) == "With a crash");
+  CHECK(branches.runs().name_of(deeper) == "With a crash and seed 3");
 }
 
 TEST_CASE("a branch that cannot run says why, and those beside it live on") {
@@ -58,7 +55,7 @@ TEST_CASE("a branch that cannot run says why, and those beside it live on") {
   REQUIRE(test::comes(failed));
   CHECK(branches.progress(wrong) == Branches::Progress::failed);
   CHECK(failed[0][1].toString().contains("server-9"));
-  CHECK(branches.indexOf(wrong).data(Qt::ToolTipRole).toString().contains("server-9"));
+  CHECK(branches.runs().entries(0).size() == 1);
   CHECK(branches.progress(0) == Branches::Progress::ended);
 }
 

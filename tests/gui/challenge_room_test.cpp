@@ -6,7 +6,7 @@
 #include <QMenu>
 #include <catch2/catch.hpp>
 
-#include "gui/gallery_window.h"
+#include "gui/analysed_window.h"
 #include "models/qt_text.h"
 #include "models/save_file.h"
 #include "views/challenge/cause_panel.h"
@@ -211,13 +211,13 @@ TEST_CASE("the form of a challenge keeps a setting within its range, and charges
   CHECK(one.shows("3 of 2: 1 too much"));
 }
 
-TEST_CASE("in a challenge, Explain gives causes and no remedies", "[slow]") {
+TEST_CASE("in a challenge, Analyse gives causes and no remedies", "[slow]") {
   ChallengeWindow one;
-  one.click("Explain");
-  const Explainer& explainer = one.room().findChild<CausePanel*>()->explainer();
-  REQUIRE(QTest::qWaitFor([&] { return !explainer.isRunning(); }, test::kPatienceMs));
-  CHECK_FALSE(explainer.state().report.causes.empty());
-  CHECK(explainer.state().report.remedies.empty());
+  one.click("Analyse");
+  const CausePanel& panel = *one.room().findChild<CausePanel*>();
+  REQUIRE(QTest::qWaitFor([&] { return !panel.isBusy(); }, test::kPatienceMs));
+  CHECK_THAT(labelsOf(panel), Catch::Contains("How: ") && Catch::Contains("Finding the remedy is your task."));
+  CHECK(panel.findChildren<CardFrame*>().isEmpty());
 }
 
 TEST_CASE("a challenge that is open twice loses neither design") {

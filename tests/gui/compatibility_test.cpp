@@ -32,7 +32,6 @@ TEST_CASE("branching from a stored run that is not reproduced names both version
   const std::string text = warned[0][0].toString().toStdString();
   CHECK(text.find("0.1.0 (b23dc4a)") != std::string::npos);
   CHECK(text.find(program_version()) != std::string::npos);
-  CHECK(branches.indexOf(0).data().toString().endsWith("not reproduced"));
 }
 
 }  // namespace

@@ -97,7 +97,10 @@ TEST_CASE("one's own file opens at its first harm, but a demo or a presentation 
 
 TEST_CASE("a button leads to a batch, where Enter only chooses the setting", "[slow]") {
   OwnFile one;
-  one.click("Run a batch");
+  for (const char* label : {"Analyse", "Batch", "Vary settings"}) {
+    one.click(label);
+    test::letPass(1);
+  }
   REQUIRE(one.window.showsBatch());
   auto& form = *one.window.findChild<FactorRow*>();
   auto& setting = *form.findChild<QComboBox*>();

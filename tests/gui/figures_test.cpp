@@ -8,8 +8,6 @@
 #include "views/common/look.h"
 #include "views/common/verdict_button.h"
 #include "views/editor/editor_desk.h"
-#include "views/window/weak_point_matrix.h"
-#include "views/window/weak_points_dialog.h"
 
 namespace orrery::gui {
 namespace {
@@ -44,20 +42,6 @@ TEST_CASE("the chart of a changed run sets a demonstration aside, as the badge d
   for (const TimelineLayer::Item& item : one.window.room()->findChild<TimelineLayer*>()->items()) labels << item.label;
   CHECK(labels.filter("at most 40%").filter("set aside").size() == 1);
   CHECK(labels.filter("fails").isEmpty());
-}
-
-TEST_CASE("the colour of a weak point follows its harm, and a mark shows the surprise", "[slow]") {
-  GalleryWindow one;
-  one.window.open(QString::fromStdString(ORRERY_SOURCE_DIR "/tests/outcome/systems/monitor.yaml"));
-  REQUIRE(one.settles());
-  WeakPointsDialog& dialog = one.window.weakPoints();
-  dialog.action()->trigger();
-  REQUIRE(QTest::qWaitFor([&] { return !dialog.isBusy(); }, test::kPatienceMs));
-  const WeakPointMatrix& matrix = *dialog.findChild<WeakPointMatrix*>();
-  CHECK(matrix.item(0, 0)->text().startsWith("! <1% fail"));
-  CHECK(matrix.item(0, 0)->background().color() == Look::instance().tint(Tone::slow));
-  CHECK(matrix.item(0, 1)->text() == "100% fail");
-  CHECK(matrix.item(0, 1)->background().color() == Look::instance().tint(Tone::failing));
 }
 
 TEST_CASE("a batch and its runs keep the measure of the scene", "[slow]") {

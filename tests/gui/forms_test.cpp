@@ -65,19 +65,6 @@ TEST_CASE("a fault is injected from a form, which stays open on an error") {
   CHECK_THAT(one.window.room()->textAsRun().toStdString(), Catch::Contains("slow: server-1, factor: 7"));
 }
 
-TEST_CASE("a narrow stage hides tools instead of cutting off their labels") {
-  GalleryWindow one;
-  one.window.runScenario({"leader-election/first-election", 1, {}, {"run_for=1s"}});
-  REQUIRE(one.settles());
-  const auto tools = one.window.room()->findChildren<Pill*>("tool");
-  const auto isCut = [](const Pill* tool) { return tool->isVisible() && tool->width() < tool->sizeHint().width(); };
-  for (const bool isWide : {false, true}) {
-    one.window.resize(isWide ? 1600 : 760, 700);
-    CHECK(QTest::qWaitFor([&] { return tools.back()->isVisible() == isWide && std::ranges::none_of(tools, isCut); },
-                          test::kPatienceMs));
-  }
-}
-
 TEST_CASE("a figure and its unit stay on one line") {
   CHECK(picture::wrapped_lines("after 161 ms.", picture::text_width("after 161") + 1, {}) ==
         std::vector<std::string>{"after", "161 ms."});

@@ -69,19 +69,6 @@ TEST_CASE("the way back from a run leads to the results of the search", "[slow]"
   CHECK(one.window.gallery()->query() == "lost write");
 }
 
-TEST_CASE("the buttons of the top bar stay where they are when Save appears") {
-  StartScreen one;
-  one.card("Circuit breaker").click();
-  REQUIRE(one.settles());
-  const auto buttons = one.window.room()->topBar().findChildren<Pill*>();
-  const Pill* edit = *std::ranges::find(buttons, "Edit", &Pill::text);
-  const QPoint before = edit->mapTo(&one.window, QPoint());
-  QAction save("Save");
-  one.window.room()->setUnsaved(&save);
-  QTest::qWait(1);
-  CHECK(edit->mapTo(&one.window, QPoint()) == before);
-}
-
 TEST_CASE("letters search although they are keys of the window, and arrows move among the cards", "[slow]") {
   StartScreen one;
   one.type("dead letters");

@@ -15,6 +15,7 @@
 #include "views/panels/panel_tabs.h"
 #include "views/panels/story_panel.h"
 #include "views/stage/stage.h"
+#include "views/window/run_list_button.h"
 
 namespace orrery::gui {
 namespace {
@@ -43,6 +44,14 @@ struct Laptop : GalleryWindow {
     REQUIRE(button(text) != nullptr);
     QTest::mouseClick(button(text), Qt::LeftButton);
     test::letPass(1);
+  }
+  void chooseRun(const QString& name) {
+    QMenu& list = *room().runList().menu();
+    emit list.aboutToShow();
+    const QList<QAction*> entries = list.actions();
+    const auto found = std::ranges::find(entries, name, &QAction::text);
+    REQUIRE(found != entries.end());
+    (*found)->trigger();
   }
   QRect placeOf(const QWidget& widget) const { return {widget.mapTo(&window, QPoint()), widget.size()}; }
 };
@@ -74,10 +83,10 @@ TEST_CASE("the story is shown until the first play, and then the stage has 60% o
   one.click("Story");
   one.press(Qt::Key_End);
   CHECK(one.room().story().isVisible());
-  one.click("Knobs");
+  one.click("Settings");
   CHECK_FALSE(one.room().story().isVisible());
-  CHECK(one.room().findChild<KnobPanel*>()->isVisible());
-  one.click("Gallery");
+  CHECK(one.room().findChild<SettingsPanel*>()->isVisible());
+  one.click("Back");
   CHECK(one.window.room() == nullptr);
   CHECK_FALSE(one.window.menuBar()->isVisible());
 }
@@ -146,20 +155,14 @@ TEST_CASE("the other variants run in the background, for their lines and the clo
   CHECK_THAT(one.headline(), Catch::Contains("Light has 19, heavy has 59."));
 
   one.opened.clear();
-  one.click("A heavy load on the shop");
+  one.chooseRun("A heavy load on the shop");
   REQUIRE(test::comes(one.opened));
   REQUIRE(one.settles());
   CHECK(one.room().claims().all().front().values == dashed.values);
   // A variant that was watched is not run again.
-  one.click("A light load on the shop");
+  one.chooseRun("A light load on the shop");
   CHECK(QTest::qWaitFor([&] { return one.room().branch() == 0; }, test::kPatienceMs));
   CHECK(one.room().branches().count() == 2);
-
-  one.window.resize(800, 600);
-  CHECK(one.button("A heavy load on the shop") == nullptr);
-  const Pill* dropDown = one.button("A light load on the shop");
-  REQUIRE(dropDown != nullptr);
-  CHECK(dropDown->menu()->actions().size() == 2);
 }
 
 TEST_CASE("leaving a run stops the variant in the background") {

@@ -3,13 +3,11 @@
 
 #include <QFile>
 #include <QMimeData>
-#include <QPushButton>
 #include <QTemporaryDir>
-#include <QTextBrowser>
 
 #include <catch2/catch.hpp>
 
-#include "gui/gallery_window.h"
+#include "gui/analysed_window.h"
 #include "models/save_file.h"
 #include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
@@ -47,14 +45,16 @@ struct ImportWindow : GalleryWindow {
   QString report() {
     REQUIRE(dialog.isVisible());
     REQUIRE(QTest::qWaitFor([this] { return !dialog.isBusy(); }, test::kPatienceMs));
-    return dialog.findChild<QTextBrowser*>()->toPlainText();
+    settleLayouts();
+    return QString::fromStdString(labelsOf(dialog));
   }
 
-  // False if the dialog shows no such button.
+  // False if the dialog has no such button, or if it is disabled.
   bool click(const QString& label) {
-    for (QPushButton* button : dialog.findChildren<QPushButton*>()) {
-      if (button->text() != label || !button->isVisible()) continue;
+    for (QAbstractButton* button : dialog.findChildren<QAbstractButton*>()) {
+      if (button->text() != label || !button->isEnabled()) continue;
       button->click();
+      test::letPass(1);
       return true;
     }
     return false;

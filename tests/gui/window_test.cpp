@@ -288,7 +288,7 @@ TEST_CASE(
   Look::instance().setTextScale(3);
   one.press(Qt::Key_D, Qt::ShiftModifier);
   one.press(Qt::Key_K, Qt::ShiftModifier);
-  const auto knobs = [&] { return one.window.room()->findChild<KnobPanel*>(); };
+  const auto knobs = [&] { return one.window.room()->findChild<SettingsPanel*>(); };
   const auto bar = [&] { return knobs()->verticalScrollBar(); };
   REQUIRE(one.settles());
   test::letPass(20);
@@ -296,7 +296,7 @@ TEST_CASE(
   bar()->setValue(10);
   const auto lines = knobs()->findChildren<QLineEdit*>();
   QLineEdit* seed = *std::ranges::find(lines, QString("Seed"), &QWidget::accessibleName);
-  const QSignalSpy wanted(knobs(), &KnobPanel::runWanted);
+  const QSignalSpy wanted(knobs(), &SettingsPanel::runWanted);
   QTest::keyClick(seed, Qt::Key_Return);
   CHECK(wanted.isEmpty());
   seed->setText("2");

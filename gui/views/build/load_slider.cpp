@@ -2,15 +2,17 @@
 
 #include <cmath>
 
-#include <QBoxLayout>
+#include <QGridLayout>
 #include <QLabel>
 #include <QSlider>
 
 #include "models/qt_text.h"
 #include "views/common/local_commands.h"
+#include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
+#include "views/panels/story_panel.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
@@ -21,7 +23,7 @@ LoadSlider::LoadSlider(RunRoom& room, EditorDesk& desk, Memory& memory)
     : desk_(desk), memory_(memory), slider_(new QSlider(Qt::Horizontal, this)), level_(new QLabel(this)) {
   const std::optional<Scenario>& scenario = room.scenario();
   const LoadLevel load = scenario ? loadLevelOf(*scenario) : LoadLevel();
-  room.addTool(this);
+  room.settings().addLoad(this);
   setVisible(load.amount > 0);
   if (load.amount <= 0) return;
   // The scale starts anew if another edit has taken the load beyond it.
@@ -35,12 +37,13 @@ LoadSlider::LoadSlider(RunRoom& room, EditorDesk& desk, Memory& memory)
   slider_->setAccessibleName(tr("Load"));
   slider_->setToolTip(tr("Scale the load of all clients"));
   level_->setText(qt(load.text));
-  auto* row = new QHBoxLayout(this);
-  row->setContentsMargins(scaledPixels(10), 0, 0, 0);
-  row->addWidget(new QLabel(tr("Load"), this));
-  row->addWidget(slider_);
-  row->addWidget(level_);
-  followLook(*this, [this] { slider_->setFixedWidth(scaledPixels(110)); });
+  auto* title = new QLabel(tr("Load"), this);
+  auto* grid = new QGridLayout(this);
+  grid->setContentsMargins(0, 10, 0, 0);
+  grid->addWidget(title, 0, 0);
+  grid->addWidget(level_, 0, 1, Qt::AlignRight);
+  grid->addWidget(slider_, 1, 0, 1, 2);
+  followLook(*title, [title] { title->setFont(Look::instance().heading(13)); });
   addLocalCommand(*slider_, tr("Less load"), Qt::Key_Left, [this] { slider_->setValue(slider_->value() - 1); });
   addLocalCommand(*slider_, tr("More load"), Qt::Key_Right, [this] { slider_->setValue(slider_->value() + 1); });
   connect(slider_, &QSlider::sliderMoved, this, [this](int to) { std::ignore = textAt(to); });

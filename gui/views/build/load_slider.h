@@ -26,7 +26,7 @@ class LoadSlider final : public QWidget {
     bool hadFocus = false;
   };
 
-  // It joins the room's tools, and is hidden if there is no load to scale.
+  // It joins the room's settings, and is hidden if there is no load to scale.
   LoadSlider(RunRoom& room, EditorDesk& desk, Memory& memory);
 
  signals:

@@ -20,10 +20,9 @@ constexpr int kFooterHeight = 180, kToolRowHeight = 39;
 }  // namespace
 
 SketchPage::SketchPage(EditorDesk& desk, QWidget* parent)
-    : QWidget(parent), desk_(desk), bar_(new TopBar(tr("Gallery"), this)) {
+    : QWidget(parent), desk_(desk), bar_(new TopBar(tr("Return to the start screen"), this)) {
   setAccessibleName(tr("Stage"));
   setFocusPolicy(Qt::StrongFocus);
-  bar_->setVariants({}, {});
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(0, 0, 0, 0);
   column->addWidget(bar_);

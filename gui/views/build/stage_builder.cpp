@@ -25,6 +25,7 @@
 #include "views/common/settings_dialog.h"
 #include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
+#include "views/panels/story_panel.h"
 #include "views/stage/stage.h"
 #include "views/window/run_room.h"
 
@@ -108,10 +109,10 @@ void StageBuilder::makeActions() {
             for (const std::string& group : desk_.system().groups()) fillLinks(*menu.addMenu(menuText(group)), group);
           },
           tr("Add a group first")));
-  QAction* settings =
-      add(tr("Settings…"), tr("Open the card of a group, link, fault or expectation, or of the scenario"), Qt::Key_P,
-          offering([this](QMenu& menu) { fillParts(menu, false); }));
-  settings->setIconText(tr("All settings…"));
+  allSettings_ =
+      add(tr("All settings…"), tr("Open the card of a group, link, fault or expectation, or of the scenario"),
+          Qt::Key_P, offering([this](QMenu& menu) { fillParts(menu, false); }));
+  allSettings_->setIconText(allSettings_->text());
   add(tr("Remove…"), tr("Remove a group, link, fault or expectation"), Qt::Key_X,
       offering([this](QMenu& menu) { fillParts(menu, true); }, tr("There is nothing to remove")));
   delete_ = makeAction(window_, tr("Delete"), tr("Remove the selected group, link, fault or expectation"),
@@ -133,7 +134,7 @@ void StageBuilder::makeActions() {
       [this] { take(without_yaml_key(desk_.system().text(), {"show", "places"}), tr("arrange the cards")); });
   const EditorDesk::Actions& tools = desk_.tools();
   palette_ = new BlockPalette({tools.undo, tools.redo, tools.text, tools.save}, kinds, allPatterns,
-                              {expect, figure, keep, settings}, desk_.drawer(), &centre_);
+                              {expect, figure, keep, allSettings_}, desk_.drawer(), &centre_);
 }
 
 SettingsCard* StageBuilder::card() { return card_ != nullptr && card_->isVisible() ? card_.data() : nullptr; }
@@ -195,6 +196,7 @@ void StageBuilder::workOn(RunRoom& room) {
   connect(timeline_, &TimelineLayer::cardWanted, this, [this](const ScenarioPart& part) { select(part); });
   auto* load = new LoadSlider(room, desk_, loads_[{desk_.document(), room.order().variant}]);
   connect(load, &LoadSlider::edited, this, &StageBuilder::take);
+  room.settings().addAllSettings(allSettings_);
 }
 
 void StageBuilder::refuse(const QString& why) { desk_.isOpen() ? palette_->setNote(why, true) : emit failed(why); }
@@ -432,7 +434,7 @@ void StageBuilder::openCard(const ScenarioPart& part, NodeId node) {
     });
   };
   if (room() != nullptr && node != kNoNode && part.type == PartType::group)
-    addMenu(tr("Fault ▾"), [this, name = std::string(room_->session().file().node_name(node))](QMenu& menu) {
+    addMenu(tr("Add a fault ▾"), [this, name = std::string(room_->session().file().node_name(node))](QMenu& menu) {
       const auto now = room() != nullptr ? room_->session().file().find_node(name) : std::nullopt;
       for (const Block& block : paletteBlocks())
         if (block.type == Block::Type::fault && now)

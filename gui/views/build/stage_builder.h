@@ -82,7 +82,7 @@ class StageBuilder final : public QObject {
   EditorDesk& desk_;
   BlockPalette* palette_ = nullptr;
   QList<QAction*> actions_;
-  QAction* delete_ = nullptr;
+  QAction *delete_ = nullptr, *allSettings_ = nullptr;
   QPointer<RunRoom> room_;
   QPointer<LinkLayer> ofRoom_, ofSketch_;
   QPointer<TimelineLayer> timeline_;

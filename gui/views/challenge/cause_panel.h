@@ -1,33 +1,29 @@
-// Explain in a challenge: the causes of what went wrong in the watched run. It never searches for remedies.
+// Analyse in a challenge: the causes of what went wrong in the watched run. It never searches for remedies.
 #pragma once
 
-#include <QScrollArea>
-
-#include "presenters/explainer.h"
+#include "presenters/analysis_session.h"
 #include "views/challenge/design_viewer.h"
 
 namespace orrery::gui {
 
 // It searches only while it is shown.
-class CausePanel final : public QScrollArea {
+class CausePanel final : public QWidget {
   Q_OBJECT
  public:
   // The viewer must outlive this.
   CausePanel(const QString& program, const DesignViewer& viewer, QWidget* parent);
 
-  const Explainer& explainer() const { return explainer_; }
+  bool isBusy() const { return session_.isBusy(); }
 
  protected:
   void showEvent(QShowEvent*) override { search(); }
-  void hideEvent(QHideEvent*) override { explainer_.cancel(); }
+  void hideEvent(QHideEvent*) override { session_.close(); }
 
  private:
   void search();
-  void refresh();
 
   const DesignViewer& viewer_;
-  Explainer explainer_;
-  RunOrder searched_;
+  AnalysisSession session_;
 };
 
 }  // namespace orrery::gui

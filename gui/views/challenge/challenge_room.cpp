@@ -29,7 +29,7 @@ QString designFilter() { return ChallengeRoom::tr("Designs (*.yaml *.yml)"); }
 ChallengeRoom::ChallengeRoom(const QString& program, challenge::Challenge task, QWidget* parent)
     : QWidget(parent),
       session_(program, std::move(task)),
-      bar_(new TopBar(tr("Challenges"), this)),
+      bar_(new TopBar(tr("Return to the challenges"), this)),
       columns_(new QSplitter(Qt::Horizontal, this)),
       rows_(new QSplitter(Qt::Vertical, columns_)),
       viewer_(new DesignViewer(program, session_, rows_)),
@@ -83,16 +83,16 @@ void ChallengeRoom::makeActions() {
              [this] { session_.redo(); });
   restart_ = add(tr("Start again"), tr("Return to the first design; Undo brings yours back"), {},
                  [this] { session_.edit(qt(session_.task().start)); });
-  explain_ = add(tr("Explain"), tr("Show the causes of what went wrong in this stage"), {Qt::SHIFT | Qt::Key_E},
-                 [this] { toggle(Drawer::causes); });
+  explain_ = add(tr("Analyse"), tr("Show the causes of what went wrong in this stage"),
+                 {Qt::SHIFT | Qt::Key_A, Qt::SHIFT | Qt::Key_E}, [this] { toggle(Drawer::causes); });
   // The window has this key, and calls toggleText().
   text_ = add(tr("Text"), tr("Show or hide the design's YAML (Ctrl+E)"), {}, [this] { toggleText(); });
   for (QAction* action : {explain_, text_}) action->setCheckable(true);
-  add(tr("Open design"), tr("Replace your design by a saved one; Undo brings yours back"), {}, [this] {
+  add(tr("Open…"), tr("Replace your design by a saved one; Undo brings yours back"), {}, [this] {
     const QString path = QFileDialog::getOpenFileName(this, tr("Open a design"), file_, designFilter());
     if (!path.isEmpty()) openDesign(path);
   });
-  add(tr("Save design"), tr("Save the design as a file to hand in"), {Qt::CTRL | Qt::Key_S},
+  add(tr("Save"), tr("Save the design as a file to hand in"), {Qt::CTRL | Qt::Key_S},
       [this] { askToSave(Design::present); });
   makeAction(*this, tr("Dismiss message"), tr("Dismiss the error or status message"), {Qt::CTRL | Qt::Key_D},
              [this] { note_->hide(); });
@@ -111,7 +111,7 @@ void ChallengeRoom::makeDrawers(const QString& program) {
 
 void ChallengeRoom::addDrawer(const QString& heading, QWidget* content) {
   auto* drawer = new QWidget(drawers_);
-  auto* back = new Pill(tr("‹ Back to the parts"), Pill::Style::flat, drawer);
+  auto* back = new Pill(tr("Close"), Pill::Style::flat, drawer);
   back->setInk(picture::Ink::serving);
   connect(back, &Pill::clicked, this, [this] { toggle(Drawer::parts); });
   auto* row = new QHBoxLayout;

@@ -41,6 +41,11 @@ void paintIcon(QPainter& painter, TransportIcon icon) {
   }
 }
 
+QString withKey(const QString& tip, const QAction& action) {
+  const QString key = action.shortcut().toString(QKeySequence::NativeText);
+  return key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key);
+}
+
 }  // namespace
 
 QIcon transportIcon(TransportIcon icon) {
@@ -57,6 +62,11 @@ QIcon transportIcon(TransportIcon icon) {
   return QIcon(pixmap);
 }
 
+void disableAction(QAction& action, const QString& reason) {
+  action.setEnabled(false);
+  action.setToolTip(withKey(reason, action));
+}
+
 QAction* makeSeparator(QObject& owner) {
   auto* separator = new QAction(&owner);
   separator->setSeparator(true);
@@ -67,8 +77,7 @@ QAction* makeAction(QWidget& widget, const QString& text, const QString& tip, co
                     std::function<void()> act) {
   auto* action = new QAction(text, &widget);
   action->setShortcuts(keys);
-  const QString key = action->shortcut().toString(QKeySequence::NativeText);
-  action->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key));
+  action->setToolTip(withKey(tip, *action));
   action->setStatusTip(tip);
   widget.addAction(action);
   QObject::connect(action, &QAction::triggered, &widget,

@@ -16,6 +16,8 @@ QIcon transportIcon(TransportIcon icon);
 // Adds the action to the widget: it is heard while the widget is shown. The first key is the one that is told.
 QAction* makeAction(QWidget& widget, const QString& text, const QString& tip, const QList<QKeySequence>& keys,
                     std::function<void()> act);
+// Its tool tip then gives the reason.
+void disableAction(QAction& action, const QString& reason);
 QAction* makeSeparator(QObject& owner);
 
 }  // namespace orrery::gui

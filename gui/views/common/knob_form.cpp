@@ -41,7 +41,7 @@ class KnobFieldFilter final : public QObject {
 }  // namespace
 
 KnobForm::KnobForm(QString effect, QWidget* parent) : QWidget(parent), effect_(std::move(effect)) {
-  setAccessibleName(tr("Knobs"));
+  setAccessibleName(tr("Settings"));
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(0, 0, 0, 0);
 }

@@ -53,7 +53,7 @@ QFont Pill::labelFont() const {
   return type;
 }
 
-int Pill::padding() const { return scaledPixels(style_ == Style::small ? 4 : style_ == Style::flat ? 9 : 13); }
+int Pill::padding() const { return scaledPixels(style_ == Style::small ? 4 : style_ == Style::outlined ? 13 : 9); }
 
 void Pill::setWrapWidth(int pixels) {
   if (std::exchange(wrapWidth_, pixels) != pixels) updateGeometry();
@@ -65,7 +65,7 @@ QSize Pill::sizeHint() const {
   for (int width = wrapWidth_; width > 0 && width < metrics.horizontalAdvance(text()); width += scaledPixels(20))
     if (const QSize wrapped = metrics.boundingRect(QRect(0, 0, width, 0), Qt::TextWordWrap, text()).size();
         wrapped.height() < (kLinesMax + 0.5) * metrics.lineSpacing())
-      return {wrapped.width() + 2 + 2 * padding(), wrapped.height()};
+      return {wrapped.width() + 2 + 2 * padding(), wrapped.height() + (style_ == Style::outlined ? 4 : 0)};
   const int content =
       icon().isNull() ? QFontMetrics(labelFont()).size(Qt::TextShowMnemonic, text()).width() + 2 : scaledPixels(16);
   return {content + 2 * padding(), scaledPixels(style_ == Style::small ? 22 : 28)};
@@ -97,7 +97,10 @@ void Pill::paintEvent(QPaintEvent*) {
   }
   painter.setFont(labelFont());
   painter.setPen(isFilled ? look.panel() : textColourOf(ink_));
-  if (wrapWidth_ > 0) return painter.drawText(inside, Qt::AlignVCenter | Qt::TextWordWrap, text());
+  if (style_ == Style::tab && isPrimary_) painter.fillRect(inside.adjusted(0, height() - 2, 0, 0), look.ink());
+  if (style_ == Style::tab && !isPrimary_) painter.setPen(look.quietInk());
+  if (wrapWidth_ > 0)
+    return painter.drawText(inside, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextShowMnemonic, text());
   painter.drawText(inside, Qt::AlignCenter | Qt::TextShowMnemonic,
                    painter.fontMetrics().elidedText(text(), Qt::ElideRight, inside.width(), Qt::TextShowMnemonic));
 }

@@ -22,14 +22,15 @@ void paintCardFace(QPainter& painter, const QRectF& face);
 class Pill : public QToolButton {
   Q_OBJECT
  public:
-  enum class Style : std::uint8_t { outlined, flat, small };
+  enum class Style : std::uint8_t { outlined, flat, small, tab };
 
   Pill(const QString& label, Style form, QWidget* parent);
   Pill(QAction* action, Style form, QWidget* parent);
 
   void setInk(picture::Ink ink);
-  // Fills an outlined button, to mark the next thing to do.
+  // Fills an outlined button, to mark the next thing to do. Underlines a tab, to mark the current one.
   void setPrimary(bool isPrimary);
+  bool isPrimary() const { return isPrimary_; }
   // A longer text is wrapped instead of elided. It gets a greater width only if it would need more than three lines.
   void setWrapWidth(int pixels);
   QSize sizeHint() const override;

@@ -4,79 +4,60 @@
 #include <QMenu>
 #include <QShortcut>
 
-#include "models/qt_text.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {
 
-TopBar::TopBar(const QString& back, QWidget* parent)
+namespace {
+
+// In pixels at scale 1.
+constexpr int kBarHeight = 46, kBarMargin = 14, kBarGap = 14, kSubjectWidthMin = 590;
+
+bool isInBar(const QWidget* part) { return part != nullptr && !part->isHidden(); }
+
+void placeInBar(QWidget& part, int left, const QRect& line, int width) {
+  const int height = std::min(part.sizeHint().height(), line.height());
+  part.setGeometry(left, line.top() + (line.height() - height) / 2, width, height);
+}
+
+}  // namespace
+
+TopBar::TopBar(const QString& wayBack, QWidget* parent)
     : QWidget(parent),
-      back_(new Pill(tr("‹ %1").arg(back), Pill::Style::flat, this)),
+      back_(new Pill(tr("‹ Back"), Pill::Style::flat, this)),
       title_(new ElidedLabel(this)),
-      pills_(new QWidget(this)),
-      dropDown_(new Pill(QString(), Pill::Style::outlined, this)),
       buttons_(new QWidget(this)),
       menu_(new Pill(tr("Menu"), Pill::Style::flat, this)) {
   setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-  for (QWidget* group : {pills_, buttons_}) {
-    group->setLayout(new QHBoxLayout);
-    group->layout()->setContentsMargins(0, 0, 0, 0);
-    group->layout()->setSpacing(group == pills_ ? 4 : 0);
-  }
-  for (QWidget* whole : std::initializer_list<QWidget*>{back_, buttons_, menu_})
-    whole->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-  auto* row = new QHBoxLayout(this);
-  row->setContentsMargins(14, 0, 14, 1);
-  row->setSpacing(0);
-  row->addWidget(back_);
-  back_->setHidden(back.isEmpty());
-  row->addSpacing(10);
-  row->addWidget(title_);
-  row->addSpacing(18);
-  row->addWidget(pills_);
-  row->addWidget(dropDown_);
-  row->addSpacing(10);
-  row->addStretch();
-  row->addWidget(buttons_);
-  row->addWidget(menu_);
+  buttons_->setLayout(new QHBoxLayout);
+  buttons_->layout()->setContentsMargins(0, 0, 0, 0);
+  buttons_->layout()->setSpacing(0);
   back_->setInk(picture::Ink::quiet);
+  setWayBack(wayBack);
+  back_->setHidden(wayBack.isEmpty());
   connect(back_, &Pill::clicked, this, &TopBar::backWanted);
-  dropDown_->setAccessibleName(tr("Variant"));
-  for (Pill* button : {dropDown_, menu_}) button->setMenu(new QMenu(button));
-  followLook(*this, [this] {
-    setFixedHeight(scaledPixels(46));
-    title_->setFont(Look::instance().heading());
-  });
+  menu_->setMenu(new QMenu(menu_));
+  followLook(*this, [this] { arrange(); });
 }
 
-void TopBar::setTitle(const QString& title) { title_->setText(title); }
+void TopBar::setWayBack(const QString& wayBack) { back_->setToolTip(wayBack.toHtmlEscaped()); }
 
-void TopBar::setVariants(const std::vector<Variant>& variants, const std::string& current) {
-  for (const Variant& variant : variants) {
-    const QString name = qt(variant.title.empty() ? variant.id : variant.title);
-    const bool isCurrent = variant.id == current;
-    QAction* choice = dropDown_->menu()->addAction(withoutMnemonic(name));
-    choice->setToolTip(tr("Run this variant with the same seed"));
-    choice->setCheckable(true);
-    choice->setChecked(isCurrent);
-    connect(choice, &QAction::triggered, this, [this, choice, isCurrent, id = qt(variant.id)] {
-      choice->setChecked(isCurrent);
-      if (!isCurrent) emit variantWanted(id);
-    });
-    pills_->layout()->addWidget(new Pill(choice, Pill::Style::outlined, pills_));
-    if (!isCurrent) continue;
-    dropDown_->setText(tr("▾  %1").arg(choice->text()));
-    dropDown_->setToolTip(tr("Variant: %1").arg(name));
-  }
+void TopBar::setTitle(const QString& title) {
+  title_->setText(title);
+  arrange();
 }
 
-void TopBar::addStatus(Pill* status) {
-  statuses_ << status;
-  status->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-  static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(buttons_), status);
+void TopBar::setRun(Pill* list, Pill* verdict) {
+  list_ = list;
+  verdict_ = verdict;
+  setTabOrder(back_, list_);
+  setTabOrder(list_, verdict_);
 }
 
-void TopBar::addButton(Pill* button) { buttons_->layout()->addWidget(button); }
+void TopBar::addButton(Pill* button) {
+  buttons_->layout()->addWidget(button);
+  setTabOrder(button, menu_);
+}
 
 void TopBar::setMenus(const QList<QAction*>& menus) {
   menu_->menu()->addActions(menus);
@@ -91,23 +72,50 @@ void TopBar::setMenus(const QList<QAction*>& menus) {
 
 void TopBar::setPresenting(bool presenting) {
   for (QWidget* part : std::initializer_list<QWidget*>{back_, buttons_, menu_}) part->setVisible(!presenting);
+  arrange();
 }
 
-void TopBar::fitVariants() {
-  constexpr int kGaps = 66;
-  // A verdict names every cost, so it can be long.
-  for (Pill* status : statuses_) status->setWrapWidth(std::max(scaledPixels(160), width() / 5));
-  int room = width() - kGaps;
-  for (const QWidget* part : findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
-    if (part != pills_ && part != dropDown_ && part->isVisibleTo(this)) room -= part->sizeHint().width();
-  const bool hasPills = dropDown_->menu()->isEmpty() || pills_->sizeHint().width() <= room;
-  pills_->setVisible(hasPills);
-  dropDown_->setVisible(!hasPills);
-  dropDown_->setMaximumWidth(std::max(room, scaledPixels(170)));
+// Only the width decides on the second line, so the bar keeps its height from one run to the next.
+void TopBar::arrange() {
+  const int margin = scaledPixels(kBarMargin), gap = scaledPixels(kBarGap);
+  const QRect line(margin, 0, width() - 2 * margin, scaledPixels(kBarHeight) - 1);
+  QRect rest = line;
+  if (isInBar(back_)) {
+    placeInBar(*back_, rest.left(), line, back_->sizeHint().width());
+    rest.setLeft(back_->geometry().right() + 1);
+  }
+  for (QWidget* part : QWidgetList{menu_, buttons_}) {
+    if (!isInBar(part)) continue;
+    rest.setRight(rest.right() - part->sizeHint().width());
+    placeInBar(*part, rest.right() + 1, line, part->sizeHint().width());
+  }
+  const bool hasSecondLine = list_ != nullptr && rest.width() < scaledPixels(kSubjectWidthMin);
+  setFixedHeight((hasSecondLine ? 2 : 1) * line.height() + 1);
+  arrangeSubject((hasSecondLine ? line.translated(0, line.height()) : rest).adjusted(gap * 2 / 3, 0, -gap / 2, 0));
+}
+
+void TopBar::arrangeSubject(QRect area) {
+  const int gap = scaledPixels(kBarGap), share = std::max(scaledPixels(150), area.width() * 3 / 10);
+  const int whole = QFontMetrics(Look::instance().heading()).horizontalAdvance(title_->text()) + 2;
+  int listWidth = 0;
+  if (list_ != nullptr) {
+    // A name tells every change, and a verdict every cost, so both can be long.
+    list_->setWrapWidth(share - 2 * gap);
+    listWidth = list_->sizeHint().width();
+    verdict_->setWrapWidth(std::max(share, area.width() - whole - listWidth - 2 * gap) - 2 * gap);
+    placeInBar(*verdict_, area.right() + 1 - verdict_->sizeHint().width(), area, verdict_->sizeHint().width());
+    area.setRight((isInBar(verdict_) ? verdict_->x() : area.right()) - gap);
+  }
+  const int room = std::max(0, area.width() - (list_ != nullptr ? listWidth + gap : 0));
+  title_->setFont(Look::instance().heading(whole <= room ? 15 : 12));
+  title_->setWordWrap(whole > room);
+  title_->setGeometry(area.left(), area.top(), std::min(whole, room), area.height());
+  if (list_ != nullptr) placeInBar(*list_, title_->geometry().right() + gap, area, listWidth);
 }
 
 bool TopBar::event(QEvent* happened) {
-  if (happened->type() == QEvent::Resize || happened->type() == QEvent::LayoutRequest) fitVariants();
+  const QEvent::Type type = happened->type();
+  if (type == QEvent::Resize || type == QEvent::LayoutRequest || type == QEvent::Show) arrange();
   return QWidget::event(happened);
 }
 

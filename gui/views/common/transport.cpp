@@ -52,15 +52,14 @@ Transport::Transport(RunSession& session, Playback& playback, const TransportAct
   speed_->setAccessibleName(tr("Speed"));
   speed_->setInk(picture::Ink::quiet);
   makeSpeedMenu(actions.slowMotion);
-  QList<Pill*> steps;
   for (QAction* action : {actions.toStart, actions.previousMark, actions.stepBack, actions.step, actions.nextMark})
-    steps << new Pill(action, Pill::Style::small, controls);
+    steps_ << new Pill(action, Pill::Style::small, controls);
   auto* row = new QHBoxLayout(this);
   row->setContentsMargins(0, 5, 0, 2);
   row->setSpacing(0);
   row->addWidget(controls);
   row->addWidget(timeline, 1);
-  followLook(*this, [this, controls, play, steps] {
+  followLook(*this, [this, controls, play] {
     const auto place = [](QWidget* part, int left, int top, int wide, int high) {
       part->setGeometry(scaledPixels(left), scaledPixels(top), scaledPixels(wide), scaledPixels(high));
     };
@@ -68,7 +67,7 @@ Transport::Transport(RunSession& session, Playback& playback, const TransportAct
     place(play, 24, 0, 44, 44);
     place(time_, 78, 2, 82, 20);
     place(speed_, 73, 22, 84, 22);
-    for (int i = 0; i < steps.size(); ++i) place(steps[i], 22 + 26 * i, 54, 24, 22);
+    for (int i = 0; i < steps_.size(); ++i) place(steps_[i], 22 + 26 * i, 54, 24, 22);
     time_->setFont(shapeFont(scaledPixels(15), true));
     setTimelineHeight(timelineHeight_);
     refresh();
@@ -94,6 +93,10 @@ void Transport::setTimelineHeight(double pixels) {
   timelineHeight_ = pixels;
   const QMargins margins = layout()->contentsMargins();
   setFixedHeight(scaledPixels(pixels) + margins.top() + margins.bottom());
+}
+
+void Transport::setStepsShown(bool shown) {
+  for (Pill* step : steps_) step->setVisible(shown);
 }
 
 void Transport::refresh() {

@@ -36,6 +36,8 @@ class Transport final : public QWidget {
 
   // At scale 1.
   void setTimelineHeight(double pixels);
+  // The five buttons that step through the run. They have a place of their own, so nothing moves.
+  void setStepsShown(bool shown);
 
  protected:
   void paintEvent(QPaintEvent*) override;
@@ -48,6 +50,7 @@ class Transport final : public QWidget {
   Playback& playback_;
   QLabel* time_;
   Pill* speed_;
+  QList<Pill*> steps_;
   double timelineHeight_;
 };
 

@@ -130,18 +130,6 @@ QString findingsHtml(const run_file::RunFile& file, const std::vector<ListedFind
   return all.isEmpty() ? all : QObject::tr("<h4>Findings</h4>%1").arg(all);
 }
 
-// Nothing if the badge is green, or the run has no result.
-std::optional<Instant> beginOfHarm(const RunSession& session) try {
-  const auto run = session.isRecording() ? std::nullopt : scene::finished_run(session.file());
-  if (!run || badge_of(run->scenario, run->result, true).light == Light::green) return std::nullopt;
-  Instant begin = session.reached();
-  for (const RunFinding& finding : run->result.findings)
-    if (is_notable(finding) && !finding.episodes.empty()) begin = std::min(begin, finding.episodes.front().begin);
-  return begin;
-} catch (const SqliteError&) {
-  return std::nullopt;  // the room reports a damaged file
-}
-
 void followVerdict(RunSession& session, QWidget& view, const std::function<void()>& refresh) {
   for (const auto changed : {&RunSession::grew, &RunSession::coverChanged})
     QObject::connect(&session, changed, &view, refresh);
@@ -161,16 +149,15 @@ VerdictButton::VerdictButton(RunSession& session, const std::optional<Scenario>&
   });
 }
 
-RemedyButton::RemedyButton(QAction* action, RunSession& session, QWidget* parent)
-    : Pill(action, Style::outlined, parent) {
-  const auto refresh = [this, &session] { setPrimary(harmBegins_ && *harmBegins_ <= session.seenUntil()); };
-  const auto read = [this, &session, refresh] {
-    harmBegins_ = beginOfHarm(session);
-    refresh();
-  };
-  connect(&session, &RunSession::grew, this, read);
-  for (const auto changed : {&RunSession::moved, &RunSession::coverChanged}) connect(&session, changed, this, refresh);
-  read();
+std::optional<Instant> beginOfHarm(const RunSession& session) try {
+  const auto run = session.isRecording() ? std::nullopt : scene::finished_run(session.file());
+  if (!run || badge_of(run->scenario, run->result, true).light == Light::green) return std::nullopt;
+  Instant begin = session.reached();
+  for (const RunFinding& finding : run->result.findings)
+    if (is_notable(finding) && !finding.episodes.empty()) begin = std::min(begin, finding.episodes.front().begin);
+  return begin;
+} catch (const SqliteError&) {
+  return std::nullopt;  // the room reports a damaged file
 }
 
 VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent) {

@@ -16,15 +16,8 @@ class VerdictButton final : public Pill {
   VerdictButton(RunSession& session, const std::optional<Scenario>& scenario, QWidget* parent);
 };
 
-// It stands out once the user has seen the run come to harm.
-class RemedyButton final : public Pill {
-  Q_OBJECT
- public:
-  RemedyButton(QAction* action, RunSession& session, QWidget* parent);
-
- private:
-  std::optional<Instant> harmBegins_;
-};
+// Nothing if the badge is green, or the run has no result.
+std::optional<Instant> beginOfHarm(const RunSession& session);
 
 class VerdictView final : public QWidget {
   Q_OBJECT

@@ -137,7 +137,7 @@ void addPublished(std::vector<RunsChart::Level>& levels, const experiment::Exper
 BatchRoom::BatchRoom(const QString& program, QWidget* parent)
     : QWidget(parent),
       batch_(program),
-      bar_(new TopBar(tr("Back"), this)),
+      bar_(new TopBar(tr("Return to your scenario"), this)),
       column_(new QVBoxLayout(this)),
       go_(new QPushButton(tr("Run"), this)),
       save_(new Pill(tr("Save…"), Pill::Style::flat, this)),

@@ -28,7 +28,7 @@ CompareRoom::CompareRoom(std::unique_ptr<Comparison> comparison, const QString& 
       leading_(comparison_->sides()[0].session->end() > comparison_->sides()[1].session->end() ? 0 : 1),
       summary_(new ComparisonSummary(this)),
       notes_(new QTextBrowser(this)),
-      bar_(new TopBar(tr("Back"), this)) {
+      bar_(new TopBar(tr("Return to the run"), this)) {
   setAccessibleName(tr("Two runs side by side"));
   const Comparison::Side& leading = comparison_->sides()[leading_];
   const run_file::Head& head = leading.session->file().head();

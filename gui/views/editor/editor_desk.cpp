@@ -11,6 +11,7 @@
 
 #include "editing/branch_scenario.h"
 #include "editing/knob_values.h"
+#include "models/kept_runs.h"
 #include "models/qt_text.h"
 #include "models/templates.h"
 #include "models/variant_edit.h"
@@ -166,7 +167,8 @@ void EditorDesk::makeActions() {
   tools_.save = ofDocument(tr("Save"), tr("Save the scenario; a shipped scenario is saved as a copy"),
                            {QKeySequence(Qt::CTRL | Qt::Key_S)}, [this] { save(); });
   ofDocument(tr("Save as…"), tr("Save the scenario under another name"),
-             {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)}, [this] { saveAs(); });
+             {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S), QKeySequence(Qt::CTRL | Qt::Key_B)},
+             [this] { saveAs(); });
   ofFile_ = std::exchange(all_, {});
   add(tr("Edit the system"), tr("Show or hide the tools that change the system, its faults and its expectations"),
       {QKeySequence(Qt::Key_E)}, [this] {
@@ -236,7 +238,6 @@ void EditorDesk::showState() {
   // Only a title with this place in it can show it.
   if (window_.windowTitle().contains(QLatin1String("[*]"))) window_.setWindowModified(isModified);
   if (room_ != nullptr) room_->setEditing(isOpen_);
-  if (room_ != nullptr) room_->setUnsaved(isModified ? tools_.save : nullptr);
   emit changed();
 }
 
@@ -430,8 +431,14 @@ void EditorDesk::change(RunOrder order, const QString& name, std::optional<Insta
 
 bool EditorDesk::mayLeave() {
   for (auto& [number, document] : documents_) {
-    if (!isGuarded_ || !hasUnsavedEdits(document.editor)) continue;
-    if (document.editor->draft().isOfLibrary() && document.hasOnlyInjections()) continue;
+    if (!hasUnsavedEdits(document.editor)) continue;
+    if (ScenarioDraft& draft = document.editor->draft(); draft.isOfLibrary() && document.hasOnlyInjections()) {
+      draft.finishCheck();
+      const std::optional<Scenario>& scenario = draft.check().scenario;
+      if (scenario) keepRun({draft.subject(), draft.variant(), scenario->seed, draft.text()});
+      continue;
+    }
+    if (!isGuarded_) continue;
     const auto answer = questions_.unsaved(QFileInfo(document.editor->draft().fileName()).fileName());
     if (answer != QMessageBox::Discard && (answer != QMessageBox::Save || !save(document, false))) return false;
   }

@@ -65,6 +65,8 @@ class EditorDesk final : public QObject {
   std::string baseline();
   // Nothing while the text has errors.
   std::optional<RunOrder> order();
+  // Whether the current document is that of this room.
+  bool showsRunOf(const RunRoom& room) const { return room_ == &room && current_ != 0 && current_ == attached_; }
   // The room's run, with its seed and overrides written into the draft as they are in the document.
   RunOrder shownOrder() const;
   // Whether the text has been edited since that run.
@@ -75,7 +77,7 @@ class EditorDesk final : public QObject {
   // The room asks for its run with other overrides, another seed or another variant.
   void change(RunOrder order, const QString& name, std::optional<Instant> at);
   // The present text is about to become this one by a fault or an admin command. A shipped scenario with no other
-  // changes is left without a question.
+  // changes is left without a question, and kept for Continue.
   void noteInjection(const QString& text);
   bool save();
   bool saveAs();

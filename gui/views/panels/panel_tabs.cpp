@@ -24,7 +24,7 @@ PanelTabs::PanelTabs(RunSession& session, Panel::Place place, QWidget* parent) :
     (new QVBoxLayout(page))->setContentsMargins(0, 0, 0, 0);
     addTab(page, panel.title);
   }
-  auto* closer = new Pill(tr("×"), Pill::Style::flat, this);
+  auto* closer = new Pill(tr("×"), Pill::Style::small, this);
   closer->setAccessibleName(tr("Close the panels"));
   setCornerWidget(closer);
   connect(closer, &Pill::clicked, this, &PanelTabs::closeWanted);

@@ -69,38 +69,38 @@ void StoryPanel::showSavedAs(const QString& file) {
   name_->show();
 }
 
-KnobPanel::KnobPanel(const run_file::Head& head, const std::vector<Knob>& knobs, QWidget* parent)
-    : QScrollArea(parent), order_(orderOf(head)) {
-  setAccessibleName(tr("Knobs and seed"));
-  QVBoxLayout& column = columnOf(*this);
+SettingsPanel::SettingsPanel(const run_file::Head& head, const std::vector<Knob>& knobs, QWidget* parent)
+    : QScrollArea(parent), order_(orderOf(head)), column_(&columnOf(*this)) {
+  setAccessibleName(tr("Settings"));
+  addParagraph(*column_, tr("Settings"), 15, QFont::DemiBold);
+  addParagraph(*column_, tr("Each change reruns the scenario."), 13)->setForegroundRole(QPalette::PlaceholderText);
   if (const auto values = knobValues(head.source, knobs, head.variant, head.overrides); values && !knobs.empty()) {
     auto* form = new KnobForm(tr("reruns the scenario"), this);
     form->setKnobs(*values);
-    connect(form, &KnobForm::turned, this, &KnobPanel::want);
-    addParagraph(column, tr("Knobs"), 15, QFont::DemiBold);
-    addParagraph(column, tr("Each change reruns the scenario."), 13)->setForegroundRole(QPalette::PlaceholderText);
+    connect(form, &KnobForm::turned, this, &SettingsPanel::want);
     form->setContentsMargins(0, 10, 0, 10);
-    column.addWidget(form);
-  } else {
-    addParagraph(column, tr("Knobs"), 15, QFont::DemiBold);
-    addParagraph(column,
-                 tr("This scenario offers no knobs. To change any setting, open Edit and click a card or a line."), 13)
-        ->setForegroundRole(QPalette::PlaceholderText);
-    column.addSpacing(10);
+    column_->addWidget(form);
   }
-  addSeed(column);
-  column.addStretch(1);
+  addSeed(*column_);
+  column_->addStretch(1);
 }
 
-void KnobPanel::want(const QString& path, const QString& value) {
+void SettingsPanel::addLoad(QWidget* slider) { column_->insertWidget(2, slider); }
+
+void SettingsPanel::addAllSettings(QAction* action) {
+  column_->insertSpacing(column_->count() - 1, 10);
+  column_->insertWidget(column_->count() - 1, new Pill(action, Pill::Style::outlined, this));
+}
+
+void SettingsPanel::want(const QString& path, const QString& value) {
   RunOrder order = order_;
   order.set.removeIf([&](const QString& change) { return change.startsWith(path + QLatin1Char('=')); });
   if (!value.isEmpty()) order.set << path + QLatin1Char('=') + value;
   emit runWanted(order);
 }
 
-void KnobPanel::addSeed(QVBoxLayout& column) {
-  addParagraph(column, tr("Seed"), 15, QFont::DemiBold);
+void SettingsPanel::addSeed(QVBoxLayout& column) {
+  addParagraph(column, tr("Seed"), 13, QFont::DemiBold);
   addParagraph(column, tr("The same seed always gives the same run."), 13)
       ->setForegroundRole(QPalette::PlaceholderText);
   auto* row = new QHBoxLayout;

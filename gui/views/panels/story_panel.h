@@ -24,10 +24,15 @@ class StoryPanel final : public QScrollArea {
   QLabel* name_ = nullptr;
 };
 
-class KnobPanel final : public QScrollArea {
+// The load, the settings that the scenario offers, the seed, and the way to all other settings.
+class SettingsPanel final : public QScrollArea {
   Q_OBJECT
  public:
-  KnobPanel(const run_file::Head& head, const std::vector<Knob>& knobs, QWidget* parent);
+  SettingsPanel(const run_file::Head& head, const std::vector<Knob>& knobs, QWidget* parent);
+
+  // Both edit the document, so the builder supplies them.
+  void addLoad(QWidget* slider);
+  void addAllSettings(QAction* action);
 
  signals:
   void runWanted(const orrery::gui::RunOrder& order);
@@ -37,7 +42,7 @@ class KnobPanel final : public QScrollArea {
   void want(const QString& path, const QString& value);
 
   const RunOrder order_;
-  
+  QVBoxLayout* column_;
 };
 
 }  // namespace orrery::gui

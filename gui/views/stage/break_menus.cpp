@@ -3,7 +3,9 @@
 #include <set>
 
 #include <QActionGroup>
+#include <QBoxLayout>
 #include <QKeySequence>
+#include <QLabel>
 #include <QMenu>
 
 #include "core/value_text.h"
@@ -24,23 +26,35 @@
 namespace orrery::gui {
 
 BreakMenus::BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands, QWidget& room)
-    : QObject(&room), session_(session), stage_(stage), commands_(commands), room_(room), duration_(usual_) {
+    : QObject(&room),
+      session_(session),
+      stage_(stage),
+      commands_(commands),
+      room_(room),
+      cutHint_(new QLabel(tr("Drag a line between the nodes that are to be cut off from each other. Escape cancels."),
+                          &stage)),
+      duration_(usual_) {
   operate_ = makeAction(room, tr("Admin command"), tr("Give an admin command or end a fault at the current time"),
                         {QKeySequence(Qt::Key_A)}, [this] {
                           auto* menu = new QMenu(&room_);
                           commands_.addAll(*menu);
                           popUpMenu(menu, stage_.mapToGlobal(QPoint(24, stage_.height() - menu->sizeHint().height())));
                         });
-  breakNode_ =
-      makeAction(room, tr("Inject fault"), tr("Crash, pause, slow or isolate the selected node at the current time"),
-                 {QKeySequence(Qt::Key_X)}, [this] { openAtSelection(); });
-  cut_ = makeAction(room, tr("Cut links"), tr("Create a network partition by drawing a line between the nodes"),
-                    {QKeySequence(Qt::Key_C)}, [this] { stage_.setCutting(cut_->isChecked()); });
+  breakNode_ = makeAction(room, tr("Add a fault"), tr("Crash, pause, slow or isolate a node at the current time"),
+                          {QKeySequence(Qt::Key_X)}, [this] { openAtSelection(); });
+  cut_ = makeAction(room, tr("Partition"), tr("Create a network partition by drawing a line between the nodes"),
+                    {QKeySequence(Qt::Key_C)}, [this] { setCutting(cut_->isChecked()); });
   cut_->setCheckable(true);
+  cutHint_->setObjectName(QStringLiteral("mode"));
+  cutHint_->setWordWrap(true);
+  cutHint_->setAttribute(Qt::WA_TransparentForMouseEvents);
+  cutHint_->hide();
+  (new QVBoxLayout(&stage))->addWidget(cutHint_, 0, Qt::AlignTop);
+  stage.layout()->setSizeConstraint(QLayout::SetNoConstraint);
+  stage.layout()->setContentsMargins(24, 0, 24, 0);
   connect(&stage, &Stage::cardWanted, this, &BreakMenus::openCard);
   connect(&stage, &Stage::lineDrawn, this, [this](const Divider& line, QPoint where) {
-    cut_->setChecked(false);
-    stage_.setCutting(false);
+    setCutting(false);
     openForLine(line, where);
   });
 }
@@ -54,23 +68,36 @@ void BreakMenus::offerDurationsFor(const std::vector<std::string>& targets) {
   if (std::exchange(usual_, usual) != usual && duration_) duration_ = usual;
 }
 
+void BreakMenus::setCutting(bool isOn) {
+  cut_->setChecked(isOn);
+  cutHint_->setVisible(isOn);
+  stage_.setCutting(isOn);
+}
+
 void BreakMenus::openAtSelection() {
   if (stage_.actOnSelection()) return;
-  // Nothing is selected, so it asks for the node. A large group offers its first nodes.
-  constexpr qsizetype kNodesMax = 20;
   auto* menu = new QMenu(&room_);
-  addHeading(*menu, tr("Which node?"));
+  fillFaultMenu(*menu);
+  popUpMenu(menu, stage_.mapToGlobal(QPoint(stage_.width() / 2, 0)));
+}
+
+void BreakMenus::fillFaultMenu(QMenu& menu) {
+  // A large group offers its first nodes.
+  constexpr qsizetype kNodesMax = 20;
+  addHeading(menu, tr("Choose a node, or click its card"));
   const auto& nodes = session_.file().info().nodes;
-  QMenu* list = menu;
+  QMenu* list = &menu;
   for (std::uint32_t i = 0; i < nodes.size(); ++i) {
-    if (std::ssize(nodes) > kNodesMax && list->title() != qt(nodes[i].group)) list = menu->addMenu(qt(nodes[i].group));
+    if (std::ssize(nodes) > kNodesMax && list->title() != qt(nodes[i].group)) list = menu.addMenu(qt(nodes[i].group));
     if (list->actions().size() > kNodesMax) continue;
     list->addAction(qt(nodes[i].name), this, [this, i] {
       session_.selectNode(NodeId{i});
       stage_.actOnSelection();
     });
   }
-  popUpMenu(menu, stage_.mapToGlobal(QPoint(stage_.width() / 2, 0)));
+  menu.addSeparator();
+  menu.addAction(cut_);
+  commands_.addAll(*menu.addMenu(operate_->text()));
 }
 
 // The card is about one moment, so it pauses playback and closes when the moment changes.

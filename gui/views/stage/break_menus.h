@@ -15,6 +15,7 @@
 #include "views/stage/action_card.h"
 
 class QAction;
+class QLabel;
 class QMenu;
 class QWidget;
 
@@ -30,7 +31,9 @@ class BreakMenus final : public QObject {
   // The first three must outlive this. The actions are `room`'s.
   BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands, QWidget& room);
 
-  // Opens the selected node's card.
+  // Offers the nodes, a partition and the admin commands.
+  void fillFaultMenu(QMenu& menu);
+  // Opens the selected node's card, or else that menu.
   QAction* breakNode() const { return breakNode_; }
   // While it is checked, the mouse draws a line over the stage.
   QAction* cut() const { return cut_; }
@@ -46,6 +49,7 @@ class BreakMenus final : public QObject {
 
  private:
   void openAtSelection();
+  void setCutting(bool isOn);
   void openCard(const picture::Subject& subject, const QRectF& beside, bool takesFocus);
   void offerDurationsFor(const std::vector<std::string>& targets);
   void fillForNode(ActionCard& card, const picture::Subject& subject);
@@ -70,6 +74,7 @@ class BreakMenus final : public QObject {
   QAction* breakNode_ = nullptr;
   QAction* cut_ = nullptr;
   QAction* operate_ = nullptr;
+  QLabel* cutHint_;
   QPointer<ActionCard> card_;
   Duration usual_;                    // of a fault on the subject of the card
   std::optional<Duration> duration_;  // of the next fault; nothing: until the run ends

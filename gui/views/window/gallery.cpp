@@ -144,7 +144,8 @@ void Gallery::fill() {
   const QString query = words_->text().trimmed();
   const bool isTask = query.isEmpty() && shelf_.startsWith(kExerciseShelves);
   if (!query.isEmpty() || !shelf_.isEmpty()) {
-    auto* back = new Pill(isTask ? tr("‹ The course") : tr("‹ All patterns"), Pill::Style::outlined, scroll_->widget());
+    auto* back = new Pill(tr("‹ Back"), Pill::Style::outlined, scroll_->widget());
+    back->setToolTip(isTask ? tr("Return to the course") : tr("Return to the patterns"));
     connect(back, &Pill::clicked, this, goingTo(isTask ? kCourseShelf : QLatin1String()));
   }
   const auto found = std::ranges::find(reference::shelves(), shelf_.toStdString(), &reference::Shelf::name);
@@ -180,7 +181,7 @@ void Gallery::addPatterns() {
     GalleryCard& card =
         addSubject(qt(one.scenarios.front()->name), qt(one.title), qt(emblem->question), &emblem->picture);
     card.setPattern();
-    card.addLink(tr("▶ Watch"), [&card] { card.click(); });
+    card.addLink(tr("▶ Watch"));
     if (const auto taught = std::ranges::find(lessons_, one.name, &lesson::Entry::pattern); taught != lessons_.end())
       card.addLink(tr("Lesson"), [this, taught] { emit opened(qt(taught->name)); });
     card.addLink(tr("%1 scenarios ›").arg(one.scenarios.size()), goingTo(qt(one.name)));
@@ -188,15 +189,20 @@ void Gallery::addPatterns() {
   const QString exercises =
       hasOwnCourse_ ? QString() : tr(" and %1 exercises").arg(exercise::shipped_exercises().size());
   addCard(tr("The course"), tr("%1 lessons").arg(lessons_.size()) + exercises, goingTo(kCourseShelf));
-  addCard(tr("Continue"), recent_.empty() ? tr("No recent files yet") : qt(recent_.front().summary),
-          goingTo(kRecentShelf));
+  const QString latest = !kept_.empty()
+                             ? tr("%1, %2").arg(kept_.front().scenario.section(u'/', -1), kept_.front().name.toLower())
+                         : !recent_.empty() ? qt(recent_.front().summary)
+                                            : tr("No recent files yet");
+  addCard(tr("Continue"), latest, goingTo(kRecentShelf));
 }
 
 void Gallery::addRecent() {
-  addText(tr("Continue"), tr("Your own scenarios, lessons and runs appear here once you open or save them.") +
-                              (recent_.empty() ? tr(" Until then, begin with the starter of a pattern.") : QString()));
+  const bool isEmpty = recent_.empty() && kept_.empty();
+  addText(tr("Continue"), tr("Your own files appear here, and the scenarios to which you have added faults.") +
+                              (isEmpty ? tr(" Until then, begin with the starter of a pattern.") : QString()));
+  for (const KeptRun& run : kept_) addCard(run.name, run.scenario, [this, run] { emit keptRunWanted(run); });
   addEntries(reference::pointers_to(recent_));
-  if (!recent_.empty()) return;
+  if (!isEmpty) return;
   for (const reference::Shelf& one : reference::shelves())
     if (one.explanation != nullptr) addEntries({one.scenarios.front()});
 }
@@ -228,7 +234,7 @@ bool Gallery::addBatches(const reference::Shelf& shown) {
     if (hasResult) batchPictures_[name] = scene::batch_picture(*result);
     GalleryCard& card = addSubject(qt(batch.path), qt(batch.title), qt(hasResult ? result->outcome : batch.story),
                                    hasResult ? &batchPictures_[name] : nullptr);
-    card.addLink(tr("▶ Run the batch"), [&card] { card.click(); });
+    card.addLink(tr("▶ Run the batch"));
   }
   return !names.empty();
 }
@@ -238,7 +244,7 @@ void Gallery::addCourse() {
           tr("In a lesson you predict what happens, and then watch it. In its exercise you write the node yourself."));
   for (const lesson::Entry& one : lessons_) {
     GalleryCard& card = addSubject(qt(one.name), qt(one.title.empty() ? one.name : one.title), qt(one.summary));
-    card.addLink(one.minutes > 0 ? tr("▶ Lesson, %1 min").arg(one.minutes) : tr("▶ Lesson"), [&card] { card.click(); });
+    card.addLink(one.minutes > 0 ? tr("▶ Lesson, %1 min").arg(one.minutes) : tr("▶ Lesson"));
     if (std::ranges::count(exercise::shipped_exercises(), one.exercise) > 0)
       card.addLink(tr("Exercise ›"), goingTo(kExerciseShelves + qt(one.exercise)));
   }
@@ -254,7 +260,7 @@ void Gallery::addChallenges() {
   addText(tr("Challenges"), tr("Make a system survive, within a budget. You need no programming, and your work is saved."));
   for (const challenge::Challenge& task : challenge::shipped_challenges()) {
     GalleryCard& card = addSubject(qt("challenges/" + task.name), qt(task.title), firstSentence(qt(task.brief).simplified()));
-    card.addLink(tr("▶ %1").arg(progressText(task, storedWork(task))), [&card] { card.click(); });
+    card.addLink(tr("▶ %1").arg(progressText(task, storedWork(task))));
   }
 }
 

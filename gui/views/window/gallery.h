@@ -7,6 +7,7 @@
 #include <QWidget>
 
 #include "lesson/catalog.h"
+#include "models/kept_runs.h"
 #include "presenters/thumbnail.h"
 #include "reference/shelves.h"
 #include "views/window/key_help.h"
@@ -43,6 +44,7 @@ class Gallery final : public QWidget {
   void opened(const QString& subject);
   void editWanted(const QString& scenario);
   void newWanted();
+  void keptRunWanted(const orrery::gui::KeptRun& run);
 
  protected:
   bool eventFilter(QObject* watched, QEvent* event) override;
@@ -75,6 +77,7 @@ class Gallery final : public QWidget {
   bool hasOwnCourse_;
   std::vector<lesson::Entry> lessons_;
   std::vector<reference::Entry> lessonEntries_, recent_;
+  const std::vector<KeptRun> kept_ = keptRuns();
   std::map<QString, Thumbnail> thumbnails_;  // by scenario
   std::map<std::string, picture::Diagram> batchPictures_;  // by experiment
   QTimer thumbnailDelay_;

@@ -26,7 +26,9 @@ void GalleryCard::addLink(const QString& label, const std::function<void()>& act
   auto* link = new Pill(label, Pill::Style::flat, this);
   link->setInk(layout() == nullptr ? picture::Ink::serving : picture::Ink::quiet);
   link->setAccessibleDescription(accessibleName());
-  connect(link, &Pill::clicked, this, act);
+  link->setAttribute(Qt::WA_TransparentForMouseEvents, !act);
+  link->setFocusPolicy(act ? Qt::TabFocus : Qt::NoFocus);
+  if (act) connect(link, &Pill::clicked, this, act);
   if (layout() == nullptr) setLayout(new QHBoxLayout);
   layout()->setContentsMargins(scaledPixels(8), 0, 0, 8);
   layout()->setSpacing(0);

@@ -14,7 +14,8 @@ class GalleryCard final : public QAbstractButton {
   GalleryCard(const QString& title, const QString& about, const picture::Diagram* diagram, QWidget* parent);
 
   // A button in a row at the bottom. The first is emphasised.
-  void addLink(const QString& label, const std::function<void()>& act);
+  // Without `act`, it only says what a click on the card does, and is no target of its own.
+  void addLink(const QString& label, const std::function<void()>& act = {});
   // Shown faintly while the diagram has no shapes. It must outlive the card.
   void setPlaceholder(const picture::Diagram& placeholder) { placeholder_ = &placeholder; }
   // A pattern's card has larger text, and a picture that shrinks in a low window.

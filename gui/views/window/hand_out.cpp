@@ -17,7 +17,7 @@ void handOut(QWidget& window, const QString& program, const run_file::RunFile& r
     if (branches->progress(branch) == Branches::Progress::ended && branches->path(branch) != shown)
       others << branches->path(branch);
   const QString withVariants = QObject::tr("HTML page with all variants (*.html)"),
-                withBranches = QObject::tr("HTML page with all finished branches (*.html)");
+                withBranches = QObject::tr("HTML page with all finished runs (*.html)");
   QStringList filters{QObject::tr("HTML page of this run (*.html)")};
   if (const auto scenario = run_file::scenario_of(run); scenario && scenario->variants.size() > 1)
     filters << withVariants;

@@ -1,17 +1,16 @@
-// "Import traces": the progress of an import, and then its report. The open document stays until the user opens the
-// draft.
+// "Import traces". It runs `orrery import` for its presenter, and writes no file. The open document stays until the
+// user opens the draft.
 #pragma once
 
 #include <QDialog>
 
-#include "presenters/trace_import.h"
-
-class QLabel;
-class QProgressBar;
-class QPushButton;
-class QTextBrowser;
+#include "presenters/child_command.h"
+#include "presenters/draft_backup.h"
+#include "screens/trace_import.h"
 
 namespace orrery::gui {
+
+class ScreenView;
 
 class ImportDialog final : public QDialog {
   Q_OBJECT
@@ -23,8 +22,8 @@ class ImportDialog final : public QDialog {
   void start(const QStringList& paths);
   // Shows the latest report, or else what an import does.
   void present();
-  bool isBusy() const { return import_.isRunning(); }
-  const QString& error() const { return import_.error(); }
+  bool isBusy() const { return import_.is_running(); }
+  QString error() const { return QString::fromStdString(import_.error()); }
   // Cancels the import.
   void reject() override;
 
@@ -36,14 +35,14 @@ class ImportDialog final : public QDialog {
   void dropEvent(QDropEvent* event) override;
 
  private:
-  void makeLayout();
-  void showImport();
+  void act(const QString& id);
+  void readLine(const QByteArray& line);
+  void finish(ChildCommand::Result result);
 
-  TraceImport import_;
-  QTextBrowser* report_ = nullptr;
-  QLabel* status_ = nullptr;
-  QProgressBar* progress_ = nullptr;
-  QPushButton *choose_ = nullptr, *example_ = nullptr, *close_ = nullptr, *open_ = nullptr;
+  screens::TraceImport import_{true};
+  ChildCommand process_;
+  QString messages_;  // the lines that are not JSON
+  ScreenView* view_ = nullptr;
 };
 
 // The local files and folders of a drop.

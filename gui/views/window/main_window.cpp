@@ -39,7 +39,7 @@
 #include "views/lesson/lesson_room.h"
 #include "views/panels/story_panel.h"
 #include "views/stage/stage.h"
-#include "views/window/failure_finder.h"
+#include "views/window/analysis_desk.h"
 #include "views/window/gallery.h"
 #include "views/window/hand_out.h"
 #include "views/window/import_dialog.h"
@@ -47,7 +47,6 @@
 #include "views/window/manual.h"
 #include "views/window/program_bar.h"
 #include "views/window/run_room.h"
-#include "views/window/weak_points_dialog.h"
 
 namespace orrery::gui {
 
@@ -62,7 +61,10 @@ QString cannotOpen(const QString& path) {
 }  // namespace
 
 MainWindow::MainWindow(QString program)
-    : program_(std::move(program)), rooms_(new QStackedWidget(this)), starting_(new QProgressBar(this)) {
+    : program_(std::move(program)),
+      workspace_(program_),
+      rooms_(new QStackedWidget(this)),
+      starting_(new QProgressBar(this)) {
   setWindowTitle(tr("Orrery"));
   setAcceptDrops(true);
   rooms_->setObjectName(QStringLiteral("pages"));
@@ -80,7 +82,9 @@ MainWindow::MainWindow(QString program)
   starting_->setMaximumHeight(4);
   starting_->setAccessibleName(tr("Starting a run"));
   starting_->hide();
-  lessonTop_ = new TopBar(tr("Gallery"), centre);
+  connect(&workspace_, &Workspace::changed, this, &MainWindow::showStarting);
+  connect(&workspace_, &Workspace::began, this, &MainWindow::watch);
+  lessonTop_ = new TopBar(tr("Return to the start screen"), centre);
   lessonTop_->hide();
   connectLater(lessonTop_, &TopBar::backWanted, [this] { showGallery(); });
   column->addWidget(lessonTop_);
@@ -105,11 +109,13 @@ MainWindow::~MainWindow() {
   for (QDialog* dialog : findChildren<QDialog*>()) dialog->hide();
   // QWidget deletes the children after this class's members, and they can still emit signals: a QProcess does.
   for (const QObject* child : findChildren<QObject*>()) disconnect(child, nullptr, this, nullptr);
+  disconnect(&workspace_, nullptr, this, nullptr);
   // These refer to the branches.
   disconnect(desk_, nullptr, nullptr, nullptr);
   for (const QObject* child : findChildren<QObject*>())
     for (const QObject* receiver : {static_cast<QObject*>(desk_), static_cast<QObject*>(builder_)})
       disconnect(child, nullptr, receiver, nullptr);
+  analysis_->leave();
   desk_->detach();
   delete builder_->card();
   delete std::exchange(compareRoom_, nullptr);
@@ -138,10 +144,10 @@ void MainWindow::makeMenus() {
     return action;
   };
   QMenu& file = *menuBar()->addMenu(tr("&File"));
-  add(file, tr("Gallery"), tr("Show the lessons, scenarios and recent run files"), {QKeySequence(Qt::CTRL | Qt::Key_G)},
-      [this] { showGallery(); });
+  add(file, tr("Start screen"), tr("Show the lessons, scenarios and recent run files"),
+      {QKeySequence(Qt::CTRL | Qt::Key_G)}, [this] { showGallery(); });
   // The log and other views with a search of their own take the key while they have the focus.
-  add(file, tr("Search"), tr("Search the scenario's text while it is edited, otherwise the gallery"),
+  add(file, tr("Search"), tr("Search the scenario's text while it is edited, otherwise the start screen"),
       {QKeySequence::Find}, [this] {
         if (desk_->isOpen()) {
           desk_->setTextShown(true);
@@ -186,14 +192,14 @@ void MainWindow::makeMenus() {
     cancel_->setEnabled(starting_->isVisible() || (room_ != nullptr && room_->session().isRecording()));
   });
   connect(&file, &QMenu::aboutToHide, cancel_, [this] { cancel_->setEnabled(true); });
-  add(file, tr("Export as HTML…"), tr("Export the current run or branch as a self-contained HTML page"),
+  add(file, tr("Export as HTML…"), tr("Export the current run as a self-contained HTML page"),
       {QKeySequence(Qt::CTRL | Qt::Key_H)}, [this] {
         const auto tell = [this](const QString& text, bool isDone) {
           if (!isDone) return showFailure(text);
           room_ != nullptr ? room_->showDone(text) : banner_->tellDone(text);
         };
         if (room_ == nullptr) return tell(tr("There is no run to export: choose a scenario first"), false);
-        handOut(*this, program_, room_->session().file(), branches_.get(), tell);
+        handOut(*this, program_, room_->session().file(), workspace_.runs(), tell);
       });
   add(file, tr("Add this moment to a lesson…"), tr("Append the run, time, view and selection to a lesson file as a step"),
       {QKeySequence(Qt::CTRL | Qt::Key_L)}, [this] { addMoment(); });
@@ -223,7 +229,8 @@ void MainWindow::makeMenus() {
   addScale(tr("Smaller text"), tr("Decrease the text size"), {QKeySequence(Qt::CTRL | Qt::Key_Minus)}, smallerText);
   addScale(tr("Default text size"), tr("Reset the text size"), {QKeySequence(Qt::CTRL | Qt::Key_0)},
            [](double) { return 1.0; });
-  makeAction(*this, tr("Exit mode"), tr("Return to the lesson, exit presentation mode, close the comparison, or switch between a batch and its run"),
+  makeAction(*this, tr("Exit mode"),
+             tr("End a partition or presentation mode, or go back from a copy, a comparison or a batch"),
              {QKeySequence(Qt::Key_Escape)}, [this] { escape(); });
   QMenu& help = *menuBar()->addMenu(tr("&Help"));
   ofGallery_ << add(help, tr("Shortcuts, symbols and glossary"),
@@ -234,17 +241,6 @@ void MainWindow::makeMenus() {
   help.addAction(tr("About Orrery"), this, [this] { showAbout(*this); });
   resetRoomMenus();
   edit.addActions(desk_->actions() + QList{makeSeparator(*this)} + builder_->actions());
-  weakPoints_ = new WeakPointsDialog(*this, program_);
-  connect(weakPoints_, &WeakPointsDialog::runWanted, this,
-          [this](const RunOrder& order, const QString& name, Instant at, int document) {
-            runDocument(order, name, at, document);
-          });
-  finder_ = new FailureFinder(*this, program_);
-  edit.addAction(finder_->action());
-  // A finding has lost the scenario's comments and variants, so it must not replace the document.
-  connect(finder_, &FailureFinder::runWanted, this, [this](const RunOrder& order, const QString& name) {
-    runDocument(order, name, std::nullopt, Branches::newDocument());
-  });
 }
 
 void MainWindow::resetRoomMenus() {
@@ -291,6 +287,7 @@ void MainWindow::leaveRoom() {
   // Also without a room: the menus may hold a lesson's commands.
   resetRoomMenus();
   if (room_ == nullptr) return;
+  analysis_->leave();
   desk_->detach();
   // A field that loses the focus would ask for a run.
   disconnect(room_, nullptr, this, nullptr);
@@ -302,7 +299,7 @@ void MainWindow::showGallery(const QString& course) {
   if (!desk_->mayLeave()) return;
   leaveRoom();
   leaveSketch();
-  branches_.reset();
+  workspace_.close();
   closeLesson();
   const QString shelf = gallery_ != nullptr && course.isEmpty() ? gallery_->shelf() : QString();
   const QString query = gallery_ != nullptr && course.isEmpty() ? gallery_->query() : QString();
@@ -317,13 +314,18 @@ void MainWindow::showGallery(const QString& course) {
   connectLater(gallery_, &Gallery::opened, [this](const QString& subject) {
     open(subject);
     // A starter plays at once. Other scenarios need their story first.
-    if (coming_ != nullptr && reference::contains(reference::starters(), subject.toStdString()))
+    if (workspace_.coming() != nullptr && reference::contains(reference::starters(), subject.toStdString()))
       connect(
-          this, &MainWindow::roomOpened, coming_.get(), [this] { room_->playback().play(); }, Qt::SingleShotConnection);
+          this, &MainWindow::roomOpened, workspace_.coming(), [this] { room_->playback().play(); },
+          Qt::SingleShotConnection);
   });
   connect(gallery_, &Gallery::editWanted, this, [this](const QString& subject) {
     desk_->open();
     runScenario(firstOrderOf(subject));
+  });
+  connectLater(gallery_, &Gallery::keptRunWanted, [this](const KeptRun& run) {
+    runScenario({run.scenario, run.seed, run.variant, {}, run.text});
+    if (Branches* coming = workspace_.coming()) coming->setTitle(0, run.name);
   });
   connectLater(gallery_, &Gallery::newWanted, [this] { openDraft(draftOf(emptyTemplate())); });
   rooms_->addWidget(gallery_);
@@ -360,11 +362,9 @@ void MainWindow::openRunFile(const QString& path) {
     return showFailure(QString::fromStdString(file.error()) + tr(". Choose another file, or run its scenario again."),
                        {}, cannotOpen(path));
   ProgramChoices::instance().openAnother();
-  coming_ = std::make_unique<Branches>(program_);
-  watch(*coming_);
-  coming_->take(path, orderOf(file->head()), QFileInfo(path).fileName());
-  enter(*coming_, 0);
-  if (room_ != nullptr && branches_->path(0) == path) remember(path);
+  Branches& stored = workspace_.beginNext();
+  enter(stored, stored.take(path, orderOf(file->head()), QFileInfo(path).fileName()));
+  if (workspace_.runs() == &stored) remember(path);
 }
 
 // Of a scenario with variants one is run: the first, where none is asked for.
@@ -379,7 +379,7 @@ RunOrder MainWindow::completed(RunOrder order) {
 // As a branch of the run shown, named by what is changed, at the moment shown.
 void MainWindow::runAgain(const RunOrder& order) {
   if (room_ == nullptr) return runScenario(order);
-  desk_->change(order, room_->withLabels(Branches::changeText(room_->order(), order, room_->textAsRun())), std::nullopt);
+  desk_->change(order, changeText(order), std::nullopt);
 }
 
 void MainWindow::runScenario(const RunOrder& order) {
@@ -387,10 +387,7 @@ void MainWindow::runScenario(const RunOrder& order) {
   // What was edited was left for another scenario.
   if (sketch_ != nullptr) showGallery();
   ProgramChoices::instance().openAnother();
-  coming_ = std::make_unique<Branches>(program_);
-  watch(*coming_);
-  starting_->show();
-  coming_->run(completed(order));
+  workspace_.beginNext().run(completed(order));
 }
 
 void MainWindow::showFailure(const QString& why, std::optional<RunOrder> of, const QString& heading) {
@@ -422,14 +419,12 @@ void MainWindow::setPresenting(bool presenting) {
 void MainWindow::carryOut(const WindowCommand& command) {
   if (command.dark && !dark_->isChecked()) dark_->trigger();
   if (!command.size.isEmpty()) resize(command.size);
-  seekTo_ = command.seek;
+  workspace_.setWantedMoment(command.seek);
   ProgramChoices::instance().preset(command.nodes);
   if (command.present) setPresenting(true);
   if (command.isPicture()) connect(this, &MainWindow::roomOpened, this, [this] { room_->session().setCovered(false); });
   if (command.view == QLatin1String("editor"))
     desk_->setTextShown(true);
-  else if (command.view == kWeakPointsView)
-    connect(this, &MainWindow::roomOpened, weakPoints_->action(), &QAction::trigger, Qt::SingleShotConnection);
   else if (!command.view.isEmpty())
     connect(this, &MainWindow::roomOpened, this, [this, view = command.view] {
       if (!room_->bringToFront(view)) room_->showFailure(room_->missingViewText(view));
@@ -485,7 +480,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
   if (!mayDiscardBatch() || !desk_->mayLeave()) return event->ignore();
   if (!isPresenting_) QSettings().setValue(QStringLiteral("window/geometry"), saveGeometry());
   leaveRoom();
-  coming_.reset();
+  workspace_.dropComing();
   closeLesson();
   QMainWindow::closeEvent(event);
 }

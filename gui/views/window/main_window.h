@@ -1,14 +1,13 @@
 // The window: the gallery, or the room of one run, and what is common to both.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 
 #include <QMainWindow>
-#include <QPointer>
 
-#include "presentation/claim/claim.h"
-#include "presenters/child_run.h"
+#include "presenters/workspace.h"
 #include "scenario/scenario.h"
 #include "window_command.h"
 
@@ -23,23 +22,20 @@ struct Scenario;
 
 namespace orrery::gui {
 
+class AnalysisDesk;
 class BatchRoom;
-class Branches;
 class ChallengeRoom;
 class CompareRoom;
 class EditorDesk;
-class FailureFinder;
 class FailureNote;
 class Gallery;
 class ImportDialog;
 class LessonExport;
 class LessonRoom;
-class RemedyDesk;
 class RunRoom;
 class SketchPage;
 class TopBar;
 class StageBuilder;
-class WeakPointsDialog;
 struct KeptDraft;
 
 class MainWindow final : public QMainWindow {
@@ -84,9 +80,8 @@ class MainWindow final : public QMainWindow {
   // nullptr unless a challenge is in front.
   ChallengeRoom* challengeRoom() { return challenge_; }
   EditorDesk& desk() { return *desk_; }
-  RemedyDesk& remedies() { return *remedies_; }
+  AnalysisDesk& analysis() { return *analysis_; }
   StageBuilder& builder() { return *builder_; }
-  WeakPointsDialog& weakPoints() { return *weakPoints_; }
   ImportDialog& importDialog() { return *import_; }
   // The page of a system that cannot run yet; nullptr unless it is in front.
   SketchPage* sketch();
@@ -114,8 +109,9 @@ class MainWindow final : public QMainWindow {
   // Without what a room adds to them.
   void resetRoomMenus();
   void setTextScale(double scale);
-  // A tree that has just begun becomes the window's own once a room of it is open.
+  // Enters each of these runs when it opens, if it is still wanted then.
   void watch(Branches& branches);
+  void showStarting();
   void enter(Branches& branches, int branch);
   void tellRoom();
   void fillRoomMenus();
@@ -152,16 +148,21 @@ class MainWindow final : public QMainWindow {
   void addMoment();
   void escape();
   void watchRun(const RunOrder& order);
-  // Runs both, and compares them once they have ended.
   // Writes the settings of a level of the batch into its scenario, as one step of Undo.
   void applyLevel(std::size_t level);
   void openWithOverrides(const Scenario& stored);
+  // Runs both, and compares them once they have ended.
   void runPair(const RunOrder& a, const RunOrder& b);
-  int branchFor(const RunOrder& order);
+  int runOfBatch(const RunOrder& order);
+  // What the order changes of the shown run, in words.
+  QString changeText(const RunOrder& order) const;
   void compareWith(const QString& path);
   void leaveComparison();
-  void saveBranch(int branch);
-  
+  Workspace::WayBack wayBack() const { return workspace_.wayBack(lesson_ != nullptr); }
+  // From a run to where the user came from.
+  void goBack();
+  void returnFromCopy(int origin);
+
   void cancelRuns();
   // `of` is the run that failed: where there is no other to be seen, its text is offered to be mended.
   void showFailure(const QString& why, std::optional<RunOrder> of = std::nullopt,
@@ -178,6 +179,7 @@ class MainWindow final : public QMainWindow {
   static RunOrder completed(RunOrder order);
 
   QString program_;
+  Workspace workspace_;
   QStackedWidget* rooms_;
   Gallery* gallery_ = nullptr;
   RunRoom* room_ = nullptr;
@@ -195,12 +197,11 @@ class MainWindow final : public QMainWindow {
   QList<QAction*> scales_;  // of texts
   QAction* cancel_ = nullptr;
   EditorDesk* desk_ = nullptr;
-  RemedyDesk* remedies_ = nullptr;
+  AnalysisDesk* analysis_ = nullptr;
   StageBuilder* builder_ = nullptr;
   CompareRoom* compareRoom_ = nullptr;
   bool isPairOfBatch_ = false;  // of compareRoom_
   BatchRoom* batchRoom_ = nullptr;
-  scene::Precedent batchPrecedent_;  // of the scene that batchRoom_ varies
   int batchDocument_ = 0;            // that batchRoom_ varies; 0: none
   QList<QAction*> ofBatch_, ofGallery_;
   ChallengeRoom* challenge_ = nullptr;
@@ -209,15 +210,8 @@ class MainWindow final : public QMainWindow {
   std::uint64_t lessonSeed_ = 1;  // the latest that was asked for
   QWidget* lessonBar_ = nullptr;
   QLabel* lessonStatus_ = nullptr;
-  QPointer<Branches> batchTree_;  // takes the runs that are chosen in batchRoom_
-  std::unique_ptr<Branches> branches_;  // of the room
-  std::unique_ptr<Branches> coming_;    // whose trunk cannot be opened yet
-  std::optional<Instant> seekTo_;       // in the run that is to come
   bool isPresenting_ = false;
   bool runsVariants_ = false;
-  int firstWanted_ = 0;  // earlier branches of branches_ were superseded before they opened
-  FailureFinder* finder_ = nullptr;
-  WeakPointsDialog* weakPoints_ = nullptr;
   ImportDialog* import_ = nullptr;
 };
 

@@ -67,8 +67,7 @@ void MainWindow::vary(const QString& path) {
                          isOfHarm ? experiment::figure_request(claim->figure) : "");
     if (!mayDiscardBatch()) return;
     takeBatch(std::move(room));
-    batchTree_ = branches_.get();
-    batchPrecedent_ = precedent;
+    workspace_.varyShown(precedent);
   }
   batchDocument_ = document;
   showBatch();
@@ -83,9 +82,8 @@ void MainWindow::openBatch(const QString& subject, bool isExperiment) {
   ProgramChoices::instance().openAnother();
   if (isExperiment) room->runExperiment(subject);
   takeBatch(std::move(room));
-  batchTree_ = nullptr;
+  workspace_.varyOther();
   batchDocument_ = 0;
-  batchPrecedent_ = {};
 }
 
 void MainWindow::showBatch() {
@@ -107,10 +105,10 @@ void MainWindow::leaveBatch() {
 }
 
 void MainWindow::returnToDocument() {
-  const auto own = room_ != nullptr && sketch_ == nullptr ? branches_->lastOwn() : std::nullopt;
+  const auto own = room_ != nullptr && sketch_ == nullptr ? workspace_.runs()->lastOwn() : std::nullopt;
   if (!own || *own == room_->branch()) return leaveBatch();
-  seekTo_ = room_->session().time();
-  enter(*branches_, *own);
+  workspace_.setWantedMoment(room_->session().time());
+  enter(*workspace_.runs(), *own);
 }
 
 void MainWindow::applyLevel(std::size_t level) {
@@ -147,50 +145,34 @@ void MainWindow::openWithOverrides(const Scenario& stored) {
 
 // Nothing here discards results: it only changes the page.
 void MainWindow::escape() {
+  const bool showsRoom = room_ != nullptr && rooms_->currentWidget() == room_;
+  if (showsRoom && room_->endMode()) return;
   if (lesson_ != nullptr && !showsLesson() && !showsBatch() && compareRoom_ == nullptr) return showLesson();
   if (isPresenting_) return setPresenting(false);
+  // Escape never drops the runs.
+  if (showsRoom && wayBack().place != Workspace::WayBack::Place::startScreen) return goBack();
   if (showsBatch()) {
     if (room_ != nullptr || sketch_ != nullptr) leaveBatch();
     return;
   }
-  const bool isOfBatch = batchTree_ != nullptr && batchTree_ == branches_.get();
-  if (isOfBatch && (compareRoom_ == nullptr || isPairOfBatch_)) return showBatch();
+  if (workspace_.hasRunsOfBatch() && (compareRoom_ == nullptr || isPairOfBatch_)) return showBatch();
   leaveComparison();
 }
 
-// The branch that was run like this already, or a new one, in a tree that has only runs of the batch's scenario.
-int MainWindow::branchFor(const RunOrder& order) {
-  if (batchTree_ == nullptr) {
-    coming_ = std::make_unique<Branches>(program_);
-    watch(*coming_);
-    batchTree_ = coming_.get();
-  }
-  if (const auto earlier = batchTree_->findOfBatch(order)) return *earlier;
-  starting_->show();
-  // Showing a branch writes its seed and overrides into its document, so each of these gets a new one.
-  int branch = 0;
-  if (!order.results.isEmpty() || batchTree_ != branches_.get() || room_ == nullptr) {
-    branch = batchTree_->run(order);
-  } else {
-    const QString change = room_->withLabels(Branches::changeText(room_->order(), order, room_->textAsRun()));
-    branch = branches_->branchOff(room_->branch(), order, change, std::nullopt, Branches::newDocument());
-  }
-  if (batchTree_ == nullptr) return branch;
-  batchTree_->setOfBatch(branch);
-  batchTree_->setPrecedent(branch, batchPrecedent_);
-  return branch;
+int MainWindow::runOfBatch(const RunOrder& order) {
+  return workspace_.runOfBatch(order, room_ != nullptr ? std::optional(changeText(order)) : std::nullopt);
 }
 
 void MainWindow::watchRun(const RunOrder& order) {
-  if (batchTree_ == nullptr && !desk_->mayLeave()) return;
-  const int branch = branchFor(order);
-  if (batchTree_ != nullptr && !batchTree_->path(branch).isEmpty()) enter(*batchTree_, branch);
+  if (workspace_.batchRuns() == nullptr && !desk_->mayLeave()) return;
+  const int branch = runOfBatch(order);
+  if (Branches* runs = workspace_.batchRuns(); runs != nullptr && !runs->path(branch).isEmpty()) enter(*runs, branch);
 }
 
 void MainWindow::runPair(const RunOrder& a, const RunOrder& b) {
-  if (batchTree_ == nullptr && !desk_->mayLeave()) return;
-  const std::array<int, 2> pair{branchFor(a), branchFor(b)};
-  Branches* const tree = batchTree_;
+  if (workspace_.batchRuns() == nullptr && !desk_->mayLeave()) return;
+  const std::array<int, 2> pair{runOfBatch(a), runOfBatch(b)};
+  Branches* const tree = workspace_.batchRuns();
   if (tree == nullptr) return;
   const auto haveEnded = [tree, pair] {
     return std::all_of(pair.begin(), pair.end(),
@@ -199,7 +181,7 @@ void MainWindow::runPair(const RunOrder& a, const RunOrder& b) {
   const auto show = [this, tree, pair] {
     // A return to the lesson keeps the branches, but not their room.
     if (room_ == nullptr) enter(*tree, pair[0]);
-    if (tree != branches_.get() || room_ == nullptr) return;
+    if (tree != workspace_.runs() || room_ == nullptr) return;
     compare(pair[0], pair[1]);
     isPairOfBatch_ = true;
     if (compareRoom_ != nullptr) compareRoom_->goToParting();
@@ -213,7 +195,7 @@ void MainWindow::runPair(const RunOrder& a, const RunOrder& b) {
     waiting->deleteLater();
     afterDialogs(*tree, show);
   };
-  connect(tree, &Branches::dataChanged, waiting, look, Qt::QueuedConnection);
+  connect(tree, &Branches::changed, waiting, look, Qt::QueuedConnection);
 }
 
 }  // namespace orrery::gui

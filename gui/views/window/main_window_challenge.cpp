@@ -20,10 +20,10 @@ void MainWindow::openChallenge(const QString& subject) {
   auto task = challenge::read_challenge(exercise::exercise_file(subject.toStdString()).string());
   if (!task) return showFailure(qt(task.error()).trimmed());
   if (!desk_->mayLeave()) return;
-  coming_.reset();
+  workspace_.dropComing();
   leaveRoom();
   leaveSketch();
-  branches_.reset();
+  workspace_.close();
   closeLesson();
   leaveChallenge();
   banner_->hide();

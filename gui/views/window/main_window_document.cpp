@@ -17,9 +17,9 @@
 #include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
 #include "views/panels/story_panel.h"
+#include "views/window/analysis_desk.h"
 #include "views/window/gallery.h"
 #include "views/window/main_window.h"
-#include "views/window/remedy_desk.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
@@ -27,7 +27,12 @@ namespace orrery::gui {
 void MainWindow::makeDesk(QWidget& centre) {
   desk_ = new EditorDesk(*this, program_);
   builder_ = new StageBuilder(*this, centre, *desk_);
-  remedies_ = new RemedyDesk(*this, program_);
+  analysis_ = new AnalysisDesk(*this, program_);
+  connect(analysis_, &AnalysisDesk::copyWanted, this,
+          [this](const RunOrder& order, const QString& name, std::optional<Instant> playsFrom) {
+            runDocument(order, name, playsFrom, Branches::newDocument());
+            workspace_.setWantedMoment(playsFrom.value_or(Instant::start()));
+          });
   auto* columns = new QSplitter(&centre);
   columns->setChildrenCollapsible(false);
   columns->setHandleWidth(1);
@@ -78,9 +83,9 @@ void MainWindow::openDraft(const KeptDraft& draft) {
   cancelRuns();
   leaveRoom();
   leaveSketch();
-  branches_.reset();
+  workspace_.close();
   banner_->hide();
-  seekTo_.reset();
+  workspace_.setWantedMoment({});
   ProgramChoices::instance().openAnother();
   desk_->begin(draft);
 }
@@ -96,9 +101,7 @@ bool MainWindow::openToMend(const RunOrder& order) {
 
 void MainWindow::showSketch() {
   // The run of an earlier text must not replace the page.
-  coming_.reset();
-  if (branches_ != nullptr) firstWanted_ = branches_->count();
-  starting_->hide();
+  workspace_.supersede();
   if (room_ != nullptr) room_->playback().pause();
   if (sketch_ == nullptr) {
     sketch_ = new SketchPage(*desk_, this);
@@ -123,23 +126,18 @@ void MainWindow::leaveSketch() {
 
 void MainWindow::runDocument(const RunOrder& order, const QString& name, std::optional<Instant> at,
                              std::optional<int> document) {
-  starting_->show();
-  if (room_ == nullptr) {
-    // In the middle there is traffic to see, and room for a fault on either side.
-    const std::optional<Scenario>& scenario = desk_->editor()->draft().check().scenario;
-    seekTo_ = Instant::at(scenario ? scenario->run_for / 2 : Duration());
-    coming_ = std::make_unique<Branches>(program_);
-    watch(*coming_);
-    coming_->run(order, document);
+  if (room_ != nullptr) {
+    workspace_.change(order, name.isEmpty() ? changeText(order) : name, room_->session().time(), at, document);
     return;
   }
-  for (int branch = firstWanted_; branch < branches_->count(); ++branch)
-    if (branches_->progress(branch) == Branches::Progress::starting) branches_->cancel(branch);
-  firstWanted_ = branches_->count();
-  // The run that is shown may not have reached the playhead yet.
-  seekTo_ = at.value_or(seekTo_.value_or(room_->session().time()));
-  const QString change = room_->withLabels(Branches::changeText(room_->order(), order, room_->textAsRun()));
-  branches_->branchOff(room_->branch(), order, name.isEmpty() ? change : name, at, document);
+  // In the middle there is traffic to see, and room for a fault on either side.
+  const std::optional<Scenario>& scenario = desk_->editor()->draft().check().scenario;
+  workspace_.setWantedMoment(Instant::at(scenario ? scenario->run_for / 2 : Duration()));
+  workspace_.beginNext().run(order, document);
+}
+
+QString MainWindow::changeText(const RunOrder& order) const {
+  return room_->withLabels(Branches::changeText(room_->order(), order, room_->textAsRun()));
 }
 
 }  // namespace orrery::gui

@@ -7,7 +7,6 @@
 #include <QLabel>
 #include <QMenu>
 #include <QProgressBar>
-#include <QPushButton>
 #include <QScreen>
 #include <QSettings>
 #include <QStackedWidget>
@@ -67,10 +66,6 @@ QWidget* MainWindow::makeLessonBar() {
   row->setContentsMargins(24, 4, 24, 4);
   lessonStatus_ = new ElidedLabel(lessonBar_);
   row->addWidget(lessonStatus_, 1);
-  auto* back = new QPushButton(tr("Back to the lesson (Esc)"), lessonBar_);
-  back->setFocusPolicy(Qt::TabFocus);
-  connect(back, &QPushButton::clicked, this, [this] { afterDialogs(*this, [this] { showLesson(); }); });
-  row->addWidget(back);
   lessonBar_->hide();
   connect(rooms_, &QStackedWidget::currentChanged, this, &MainWindow::fitToLesson);
   connect(qApp, &QGuiApplication::screenAdded, this, [this] {
@@ -100,21 +95,19 @@ void MainWindow::fitToLesson() {
     lessonStatus_->setText(tr("Running the simulations of %1…").arg(comingLesson_->subject()));
   else if (isAway)
     lessonStatus_->setText(
-        tr("%1 waits at step %2.")
+        tr("%1 waits at step %2. Escape returns to it.")
             .arg(qt(lesson_->script().lesson().title), QString::number(lesson_->script().index() + 1)));
-  lessonBar_->findChild<QPushButton*>()->setVisible(isAway);
   lessonBar_->setVisible(isAway || comingLesson_ != nullptr);
 }
 
 void MainWindow::openLesson(const QString& subject, std::uint64_t seed, std::size_t step) {
   if (lesson::is_course(subject.toStdString())) return showGallery(subject);
-  coming_.reset();
   comingLesson_ = std::make_unique<LessonExport>(program_, subject, seed);
-  starting_->show();
+  workspace_.dropComing();
   fitToLesson();
   connectLater(comingLesson_.get(), &LessonExport::failed, [this](const QString& why) {
     comingLesson_.reset();
-    starting_->hide();
+    showStarting();
     fitToLesson();
     showFailure(why);
   });
@@ -124,11 +117,11 @@ void MainWindow::openLesson(const QString& subject, std::uint64_t seed, std::siz
 
 void MainWindow::enterLesson(std::size_t step) {
   std::unique_ptr<LessonExport> prepared = std::move(comingLesson_);
-  starting_->hide();
+  showStarting();
   if (!desk_->mayLeave()) return fitToLesson();
   leaveRoom();
   leaveSketch();
-  branches_.reset();
+  workspace_.close();
   if (QFileInfo(prepared->subject()).isFile()) remember(prepared->subject());
   lessonSeed_ = prepared->lesson().seed;
   const std::unique_ptr<LessonRoom> previous(std::exchange(lesson_, new LessonRoom(std::move(prepared), this)));
@@ -173,11 +166,8 @@ void MainWindow::presentOn(QScreen* screen) {
 // The branches and their documents stay, so that nothing is asked or lost in the middle of a lecture.
 void MainWindow::showLesson() {
   if (lesson_ == nullptr) return;
-  coming_.reset();
-  for (int branch = 0; branches_ != nullptr && branch < branches_->count(); ++branch)
-    if (branches_->progress(branch) == Branches::Progress::starting) branches_->cancel(branch);
-  seekTo_.reset();
-  starting_->hide();
+  workspace_.supersede();
+  workspace_.setWantedMoment({});
   rooms_->setCurrentWidget(lesson_);
   leaveRoom();
   leaveSketch();
@@ -192,7 +182,7 @@ void MainWindow::showLesson() {
 
 void MainWindow::closeLesson() {
   comingLesson_.reset();
-  starting_->setVisible(coming_ != nullptr);
+  showStarting();
   delete std::exchange(lesson_, nullptr);
   fitToLesson();
 }
@@ -200,23 +190,19 @@ void MainWindow::closeLesson() {
 void MainWindow::exploreLesson() {
   const std::vector<ExploredMoment> moments = momentsToExplore(*lesson_);
   if (moments.empty()) return showFailure(tr("This lesson has no run to explore."));
-  if (branches_ == nullptr) {
-    branches_ = std::make_unique<Branches>(program_);
-    firstWanted_ = 0;
-    watch(*branches_);
-  }
+  Branches& runs = workspace_.keepRuns();
   // Both runs of a comparison are listed, and the second is shown.
   int branch = 0;
   for (const ExploredMoment& moment : moments) {
     const QString path = lesson_->prepared().runPath(moment.scene->run);
-    for (branch = 0; branch < branches_->count() && branches_->path(branch) != path;) ++branch;
-    if (branch < branches_->count()) continue;
+    for (branch = 0; branch < runs.count() && runs.path(branch) != path;) ++branch;
+    if (branch < runs.count()) continue;
     const auto file = run_file::RunFile::open(path.toStdString());
     if (!file) return showFailure(qt(file.error()));
     const std::string& title = lesson_->script().lesson().runs[moment.scene->run].title;
-    branches_->take(path, orderOf(file->head()), title.empty() ? qt(file->head().scenario) : qt(title));
+    runs.take(path, orderOf(file->head()), title.empty() ? qt(file->head().scenario) : qt(title));
   }
-  enter(*branches_, branch);
+  enter(runs, branch);
   if (room_ == nullptr) return;
   const auto& [scene, time] = moments.back();
   seekInScene(room_->session(), *scene, time);

@@ -19,7 +19,7 @@
 #include "views/common/save_dialog.h"
 #include "views/common/scene_header.h"
 #include "views/common/timeline.h"
-#include "views/panels/branch_panel.h"
+#include "views/common/verdict_button.h"
 #include "views/stage/stage.h"
 #include "views/window/passage_dialog.h"
 
@@ -30,9 +30,8 @@ tl::expected<std::unique_ptr<RunRoom>, QString> RunRoom::open(Branches& branches
   auto session = RunSession::open(path.toStdString());
   if (!session) return tl::unexpected(QString::fromStdString(session.error()));
   std::vector<std::string> ancestors;
-  for (auto parent = branches.parentOf(branch); parent; parent = branches.parentOf(*parent))
-    if (branches.documentOf(*parent) == branches.documentOf(branch))
-      ancestors.push_back(branches.path(*parent).toStdString());
+  for (const int earlier : branches.earlierInDocument(branch))
+    ancestors.push_back(branches.path(earlier).toStdString());
   (*session)->setAncestors(std::move(ancestors));
   try {
     return std::unique_ptr<RunRoom>(new RunRoom(*std::move(session), branches, branch));
@@ -53,6 +52,7 @@ RunRoom::RunRoom(std::unique_ptr<RunSession> session, Branches& branches, int br
   SharedAxis::of(*session_).setMarks(marks_.get());
   makeActions();
   makeFrame();
+  readHarm();
   connect(session_.get(), &RunSession::grew, this, &RunRoom::readOn);
   // What is played is zoomed along with; whoever steps or seeks is there at once.
   connect(playback_, &Playback::animated, this, [this] { followPassage(true); });
@@ -111,18 +111,16 @@ void RunRoom::makeActions() {
               {QKeySequence(Qt::SHIFT | Qt::Key_N)}, [this] {
                 if (nextOrder_) emit nextWanted(*nextOrder_);
               });
+  next_->setEnabled(false);
 
   add(whatIfMenu_, tr("Run again"), tr("Reload the scenario file and run it with the same seed"), {Qt::Key_R},
       [this] { emit runWanted(order()); });
-  batch_ = add(whatIfMenu_, tr("Run a batch…"), tr("Compare settings over many seeds, or find the best ones"),
-               {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V)}, [this] { emit variationWanted(); });
-  compare_ = add(whatIfMenu_, tr("Compare"), tr("Compare this run with the one before the latest series of edits"),
-                 {Qt::Key_K}, [this] { branchPanel_->compare(); });
-  add(whatIfMenu_, tr("Save the branch…"), tr("Save the selected branch as a scenario file"),
-      {QKeySequence(Qt::CTRL | Qt::Key_B)}, [this] { branchPanel_->save(); });
-  connect(&branches_, &Branches::dataChanged, this, &RunRoom::followRerun);
-  explain_ = add(whatIfMenu_, tr("What would help?"), tr("Explain what went wrong, and test remedies by rerunning"),
-                 {QKeySequence(Qt::SHIFT | Qt::Key_E)}, [this] { showRemedies(); });
+  compare_ = add(whatIfMenu_, tr("Compare runs"), tr("Compare this run with the one before the latest series of edits"),
+                 {Qt::Key_K}, [this] { compareWithEarlier(); });
+  if (!branches_.parentOf(branch_))
+    disableAction(*compare_, tr("Add a fault, change a setting or choose another run first"));
+  connect(&branches_, &Branches::changed, this, &RunRoom::followRerun);
+  makeAnalysisActions();
 
   QAction* cover = add(viewMenu_, tr("Hide future events"), tr("Hide or reveal events that have not been played yet"),
                        {Qt::Key_U}, [this] { session_->setCovered(!session_->isCovered()); });
@@ -156,35 +154,49 @@ void RunRoom::makeActions() {
              {QKeySequence(Qt::CTRL | Qt::Key_D)}, [this] { failure_->hide(); });
 }
 
-std::optional<int> RunRoom::branchOfVariant(const QString& variant) const {
-  const run_file::Head& own = session_->file().head();
-  for (int other = 0; other < branches_.count(); ++other) {
-    if (branches_.order(other).variant != variant) continue;
-    const auto file = run_file::RunFile::open(branches_.path(other).toStdString());
-    if (file && !file->fingerprint().empty() && file->head().source == own.source && file->head().seed == own.seed &&
-        file->head().overrides == own.overrides)
-      return other;
-  }
-  return std::nullopt;
+void RunRoom::makeAnalysisActions() {
+  using screens::Analysis;
+  analyse_ = makeAction(*this, tr("Analyse"), tr("Show or hide remedies, weak points, random faults and batches"),
+                        {QKeySequence(Qt::SHIFT | Qt::Key_A)},
+                        [this] { analyse_->isChecked() ? showAnalysis() : closeAnalysis(); });
+  analyse_->setCheckable(true);
+  const std::array<QList<QKeySequence>, Analysis::kTabs.size()> keys{{{Qt::SHIFT | Qt::Key_E},
+                                                                      {Qt::CTRL | Qt::SHIFT | Qt::Key_W},
+                                                                      {Qt::CTRL | Qt::SHIFT | Qt::Key_F},
+                                                                      {Qt::SHIFT | Qt::Key_V}}};
+  auto* menu = new QMenu(analyse_->text(), this);
+  for (std::size_t i = 0; i < keys.size(); ++i)
+    menu->addAction(makeAction(*this, qt(Analysis::kTabs.at(i).label), qt(Analysis::kTabs.at(i).tip), keys.at(i),
+                               [this, i] { showAnalysis(static_cast<Analysis::Tab>(i)); }));
+  menu->addAction(makeAction(*this, tr("Vary settings…"), tr("Compare settings over many seeds, or find the best ones"),
+                             {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V)}, [this] { emit variationWanted(); }));
+  whatIfMenu_ << menu->menuAction();
 }
 
-void RunRoom::chooseVariant(const QString& variant) {
-  if (const auto known = branchOfVariant(variant); known) return emit branchChosen(*known);
+void RunRoom::readHarm() {
+  if (session_->isRecording() || !mayHaveHarm_ || session_->file().fingerprint().empty() || beginOfHarm(*session_))
+    return;
+  mayHaveHarm_ = false;
+  emit harmKnown();
+}
+
+void RunRoom::compareWithEarlier() {
+  const int earlier = branches_.seriesOf(branch_).start;
+  if (!branches_.path(earlier).isEmpty()) emit comparisonWanted(earlier, branch_);
+}
+
+void RunRoom::chooseRun(const screens::RunList::Entry& entry) {
+  if (entry.id) return emit branchChosen(*entry.id);
+  const auto entries = branches_.runs().entries(branch_);
+  if (std::ranges::find(entries, true, &screens::RunList::Entry::is_shown)->source.text != entry.source.text)
+    return emit entryWanted(entry);
   RunOrder wanted = order();
-  wanted.variant = variant;
+  wanted.variant = qt(entry.source.variant);
   emit runWanted(wanted);
 }
 
 void RunRoom::compareWithRerun(int before, const RunOrder& order, const QString& name) {
-  rerun_.reset();
-  for (int other = 0; other < branches_.count(); ++other)
-    if (branches_.order(other) == order && branches_.progress(other) != Branches::Progress::failed)
-      rerun_ = {before, other};
-  if (!rerun_) {
-    const int added = branches_.branchOff(before, order, withLabels(name), std::nullopt);
-    branches_.setAside(added);
-    rerun_ = {before, added};
-  }
+  rerun_ = {before, branches_.runAside(before, order, name)};
   status_->setText(tr("Running the comparison…"));
   followRerun();
 }
@@ -211,7 +223,7 @@ void RunRoom::readClaims(const QString& program) {
     for (const Variant& variant : scenario_ ? scenario_->variants : std::vector<Variant>()) {
       if (variant.id == session_->file().head().variant) continue;
       other.variant = qt(variant.id);
-      const auto known = branchOfVariant(other.variant);
+      const auto known = branches_.findVariant(branch_, other.variant);
       if (known || mayRun) sources.push_back({known ? branches_.path(*known) : QString(), other});
     }
     claims_.read(std::move(sources), program);
@@ -224,9 +236,10 @@ void RunRoom::showStatus() {
   const QString reason = playback_->isPlaying() ? playback_->slowFor() : QString();
   // The speed beside the play button says "slow motion" too, so what does not fit is left out.
   QStringList texts{tr("Slow motion: %1").arg(reason), capitalised(reason)};
+  if (reason.isEmpty()) texts = {isEditing_ ? QString() : tr("Click a card or a line to break it")};
   texts.removeIf(
       [&](const QString& text) { return status_->fontMetrics().horizontalAdvance(text) > status_->width(); });
-  status_->setText(reason.isEmpty() ? claims_.status() : texts.value(0));
+  status_->setText(reason.isEmpty() && !claims_.status().isEmpty() ? claims_.status() : texts.value(0));
 }
 
 // The run is repeated with one fault more: up to there it is the same, event for event.
@@ -266,6 +279,7 @@ void RunRoom::toggleBlank() {
 void RunRoom::resizeEvent(QResizeEvent*) {
   blank_->setGeometry(rect());
   arrange();
+  if (!rerun_) showStatus();
 }
 
 void RunRoom::readOn() {
@@ -279,6 +293,7 @@ void RunRoom::readOn() {
     showFailure(tr("The run is incomplete: the process writing it stopped at %1. Earlier events are available.")
                     .arg(QString::fromStdString(to_text(session_->reached()))));
   if (file.completeness() == run_file::Completeness::broken_off) showFailure(QString::fromStdString(file.why()));
+  readHarm();
   offerNext();
 }
 
@@ -322,22 +337,15 @@ void RunRoom::offerNext() {
 // The next variant; after the last one, its comparison with the first; then the next scenario.
 void RunRoom::goOn() {
   const bool isLastVariant = !nextOrder_ || nextOrder_->variant.isEmpty();
-  for (int other = 0; isLastVariant && !wasCompared_ && other < branches_.count(); ++other) {
-    const RunOrder &theirs = branches_.order(other), &own = branches_.order(branch_);
-    if (theirs.variant == own.variant || theirs.set != own.set || theirs.seed != own.seed ||
-        branches_.path(other).isEmpty())
-      continue;
-    wasCompared_ = true;
-    return emit comparisonWanted(other, branch_);
-  }
+  const std::optional<int> other = branches_.findOtherVariant(branch_);
+  if (isLastVariant && other && !std::exchange(wasCompared_, true)) return emit comparisonWanted(*other, branch_);
   if (nextOrder_) emit nextWanted(*nextOrder_);
 }
 
 void RunRoom::setNext(const RunOrder& order, const QString& title) {
   nextOrder_ = order;
-  nextButton_->setText(order.variant.isEmpty() ? tr("Next scenario ›") : tr("Next variant ›"));
-  nextButton_->setToolTip(title + QLatin1Char('\n') + next_->toolTip());
-  nextButton_->show();
+  next_->setText(withoutMnemonic(tr("Next: %1").arg(title)));
+  next_->setEnabled(true);
 }
 
 QString RunRoom::withLabels(QString change) const {

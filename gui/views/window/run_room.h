@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 
+#include <QAction>
 #include <QWidget>
 
 #include "editing/breaks.h"
@@ -15,10 +16,10 @@
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
 #include "scenario/scenario.h"
+#include "screens/analysis.h"
+#include "screens/run_list.h"
 #include "views/common/playback_actions.h"
 
-class QAction;
-class QBoxLayout;
 class QLabel;
 class QMenu;
 class QSplitter;
@@ -30,14 +31,14 @@ struct Layout;
 
 namespace orrery::gui {
 
-class BranchPanel;
 class Branches;
 class BreakMenus;
 class FailureNote;
-class KnobPanel;
 class PanelTabs;
 class Pill;
+class RunListButton;
 class SceneHeader;
+class SettingsPanel;
 class Stage;
 class StoryPanel;
 class Timeline;
@@ -48,7 +49,7 @@ class RunRoom final : public QWidget {
   Q_OBJECT
  public:
   // Left of the stage, one at a time.
-  enum class Drawer : std::uint8_t { story, knobs, branches, none };
+  enum class Drawer : std::uint8_t { story, settings, none };
 
   // Shows one of the branches, whose run file is there; they must outlive the room. The error is one line.
   static tl::expected<std::unique_ptr<RunRoom>, QString> open(Branches& branches, int branch);
@@ -58,6 +59,8 @@ class RunRoom final : public QWidget {
   const RunSession& session() const { return *session_; }
   Playback& playback() { return *playback_; }
   StoryPanel& story() { return *story_; }
+  SettingsPanel& settings() { return *settings_; }
+  RunListButton& runList() { return *runList_; }
   Stage& stage() { return *stage_; }
   TopBar& topBar() { return *bar_; }
   Timeline& timeline() { return *timeline_; }
@@ -80,24 +83,24 @@ class RunRoom final : public QWidget {
   QString textAsRun() const;
   // While the system is edited, nothing is covered and the timeline is higher.
   void setEditing(bool editing);
-  // The top bar offers this action. Null: the scenario has no unsaved changes.
-  void setUnsaved(QAction* save);
+  // False only if the run has ended without harm.
+  bool mayHaveHarm() const { return mayHaveHarm_; }
 
-  // What can be brought to the front: "stage", "remedies", and the ids of the panels that this run has.
+  // What can be brought to the front: "stage", the tabs of Analyse, and the ids of the panels that this run has.
   QStringList views() const;
   // What one looks at under the stage: a next run begins with it.
   struct Sight {
     QString panel, sidePanel;                  // empty: closed
     std::string scenario;                      // whose time was zoomed
     std::optional<TimeSpan> zoomed;            // nothing: the whole run
-    int knobsScrolled = 0, panelScrolled = 0;  // in pixels
+    int settingsScrolled = 0, panelScrolled = 0;  // in pixels
     std::string diagram = {};
     bool isNarrationHidden = false;
     std::map<std::string, bool> openGroups = {};
     Drawer drawer = Drawer::none;
     bool isIntroducing = false;
     std::shared_ptr<scene::Layout> layout = {};
-    bool showsRemedies = false;
+    bool showsAnalysis = false;
   };
   Sight sight() const;
   void restore(const Sight& sight);
@@ -106,18 +109,18 @@ class RunRoom final : public QWidget {
   // One line that names the view that is missing and those that are there.
   QString missingViewText(const QString& view) const;
   void showDrawer(Drawer drawer);
-  // Opens "What would help", and searches this run unless it has remedies already.
-  void showRemedies();
-  void setRemediesOpen(bool open);
-  // The room takes ownership.
-  void setRemedyPanel(QWidget* panel);
+  // Opens the Analyse panel at this tab, or else at its latest one.
+  void showAnalysis(std::optional<screens::Analysis::Tab> tab = {});
+  bool showsAnalysis() const { return analyse_->isChecked(); }
+  // The panel must be taken away before the room is deleted.
+  void setAnalysisPanel(QWidget& panel);
+  // Stops waiting for the line of a partition. False if it was not.
+  bool endMode();
   // Runs the order as a branch of `before`, unless there is one, and then asks for the comparison of the two.
+  // `name` is that of a remedy, or empty.
   void compareWithRerun(int before, const RunOrder& order, const QString& name);
   // Shows the story until playback starts or the playhead moves.
   void introduce();
-  // A button in the row under the stage.
-  void addTool(QAction* action);
-  void addTool(QWidget* tool);
   void setPresenting(bool presenting);
   // Hides the sentence, the title and the side columns, so that the pictures speak alone.
   void setNarrationHidden(bool hidden);
@@ -141,10 +144,13 @@ class RunRoom final : public QWidget {
   void breakWanted(const orrery::gui::RunOrder& order, const QString& name, orrery::Instant at);
   void settingsWanted(const orrery::picture::Subject& subject);
   void editorWanted();
-  void remediesWanted();
+  void analysisOpened(std::optional<orrery::screens::Analysis::Tab> tab);
+  void analysisClosed();
+  void harmKnown();
+  // A variant of another text than the shown one, which has not run yet.
+  void entryWanted(const orrery::screens::RunList::Entry& entry);
   void branchChosen(int branch);
   void comparisonWanted(int a, int b);
-  void saveWanted(int branch);
   // The run was watched to its end, and no variant follows it.
   void ended();
   // With a variant: of the same scenario.
@@ -162,6 +168,11 @@ class RunRoom final : public QWidget {
   QWidget* makeStageBox();
   QWidget* makeToolRow();
   void makeDetails();
+  void makeAnalysisActions();
+  void setAnalysisOpen(bool open);
+  void closeAnalysis();
+  void readHarm();
+  void compareWithEarlier();
   void breakIt(const Break& what, Instant at);
   void branchWith(const QStringList& overrides, const QString& name, Instant at);
   void setDetailsOpen(bool below, bool beside);
@@ -172,9 +183,7 @@ class RunRoom final : public QWidget {
   void arrange();
   void followPassage(bool glides);
   void showStatus();
-  // A finished branch that differs from this run only in its variant.
-  std::optional<int> branchOfVariant(const QString& variant) const;
-  void chooseVariant(const QString& variant);
+  void chooseRun(const screens::RunList::Entry& entry);
   void offerNext();
   void goOn();
   void followRerun();
@@ -200,27 +209,28 @@ class RunRoom final : public QWidget {
   PlaybackActions playActions_;
   QList<QAction*> drawerActions_;  // by Drawer
   QAction *details_ = nullptr, *verdict_ = nullptr, *compare_ = nullptr, *next_ = nullptr, *hideNarration_ = nullptr;
+  QAction *analyse_ = nullptr, *follow_ = nullptr;
+  BreakMenus* breaks_ = nullptr;
 
   TopBar* bar_ = nullptr;
   QSplitter* rows_ = nullptr;     // the columns, and the panels under them
   QSplitter* columns_ = nullptr;  // a drawer, the stage, and the panels beside it
   QStackedWidget* drawers_ = nullptr;
   StoryPanel* story_ = nullptr;
-  KnobPanel* knobs_ = nullptr;
-  BranchPanel* branchPanel_ = nullptr;
+  SettingsPanel* settings_ = nullptr;
+  RunListButton* runList_ = nullptr;
   PanelTabs *below_ = nullptr, *beside_ = nullptr;
-  QWidget* remedies_ = nullptr;  // beside the rows and the timeline, so that three cards fit
+  QWidget* analysis_ = nullptr;  // beside the rows and the timeline, so that it has the whole height
   SceneHeader* header_ = nullptr;
   Stage* stage_ = nullptr;
   FailureNote* failure_ = nullptr;
-  QBoxLayout* tools_ = nullptr;
   QLabel* status_ = nullptr;
-  Pill *editButton_ = nullptr, *saveButton_ = nullptr, *nextButton_ = nullptr, *remedyButton_ = nullptr;
+  Pill* editButton_ = nullptr;
   Timeline* timeline_ = nullptr;
   Transport* transport_ = nullptr;
   QWidget* blank_ = nullptr;
 
-  QAction *explain_ = nullptr, *batch_ = nullptr;
+  bool mayHaveHarm_ = true;
   std::optional<std::pair<int, int>> rerun_;  // the branches that are compared once the second has ended
   std::optional<RunOrder> nextOrder_;
   Drawer drawer_ = Drawer::none;

@@ -18,17 +18,18 @@
 #include "views/common/actions.h"
 #include "views/common/command_menu.h"
 #include "views/common/failure_note.h"
+#include "views/common/flow_layout.h"
 #include "views/common/look.h"
 #include "views/common/scene_header.h"
 #include "views/common/timeline.h"
 #include "views/common/top_bar.h"
 #include "views/common/verdict_button.h"
-#include "views/panels/branch_panel.h"
 #include "views/panels/panel_tabs.h"
 #include "views/panels/story_panel.h"
 #include "views/stage/break_menus.h"
 #include "views/stage/stage.h"
 #include "views/stage/stage_actions.h"
+#include "views/window/run_list_button.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
@@ -75,23 +76,6 @@ void keepScrolled(QWidget* view, int pixels) {
   QObject::connect(bar, &QScrollBar::actionTriggered, bar, [keeping] { QObject::disconnect(keeping); });
 }
 
-// Hides the last buttons of its tools where their labels would be cut off. The menu has them too.
-class ToolRow final : public QWidget {
- public:
-  using QWidget::QWidget;
-
- protected:
-  bool event(QEvent* event) override {
-    if (event->type() != QEvent::Resize && event->type() != QEvent::LayoutRequest) return QWidget::event(event);
-    const auto tools = findChildren<Pill*>("tool");
-    const auto needs = [this](const Pill* tool) { return tool->sizeHint().width() + layout()->spacing(); };
-    int spare = width() - layout()->sizeHint().width();
-    for (const Pill* tool : tools) spare += tool->isHidden() ? 0 : needs(tool);
-    for (Pill* tool : tools) tool->setVisible((spare -= needs(tool)) >= 0);
-    return true;
-  }
-};
-
 // Keeps a close button in the corner of whichever drawer is open.
 class DrawerStack final : public QStackedWidget {
  public:
@@ -113,14 +97,14 @@ class DrawerStack final : public QStackedWidget {
 }  // namespace
 
 void RunRoom::makeFrame() {
-  bar_ = new TopBar(tr("Gallery"), this);
+  bar_ = new TopBar(tr("Return to the start screen"), this);
   rows_ = makeSplitter(Qt::Vertical, this);
   columns_ = makeSplitter(Qt::Horizontal, rows_);
   rows_->addWidget(columns_);
   timeline_ = new Timeline(*session_, *marks_, claims_);
   connect(timeline_, &Timeline::scrubbed, playback_, &Playback::pause);
   transport_ = new Transport(*session_, *playback_, playActions_.transport, timeline_, this);
-  remedies_ = makeSideColumn(this);
+  analysis_ = makeSideColumn(this);
   makeDrawers();
   columns_->addWidget(makeStageBox());
   makeDetails();
@@ -133,7 +117,8 @@ void RunRoom::makeFrame() {
   grid->addWidget(bar_, 0, 0, 1, 2);
   grid->addWidget(rows_, 1, 0);
   grid->addWidget(transport_, 2, 0);
-  grid->addWidget(remedies_, 1, 1, 2, 1);
+  grid->addWidget(makeToolRow(), 3, 0);
+  grid->addWidget(analysis_, 1, 1, 3, 1);
   grid->setRowStretch(1, 1);
   grid->setColumnStretch(0, 1);
 
@@ -154,23 +139,26 @@ void RunRoom::makeFrame() {
 }
 
 void RunRoom::makeTopBar() {
-  if (scenario_) bar_->setVariants(scenario_->variants, session_->file().head().variant);
-  connect(bar_, &TopBar::variantWanted, this, &RunRoom::chooseVariant);
-  saveButton_ = new Pill(tr("Save"), Pill::Style::flat, bar_);
-  saveButton_->setInk(picture::Ink::serving);
-  saveButton_->hide();
-  bar_->addStatus(saveButton_);
+  runList_ = new RunListButton(branches_, branch_, bar_);
+  runList_->addCommand(next_);
+  connect(runList_, &RunListButton::chosen, this, &RunRoom::chooseRun);
+  connect(runList_, &RunListButton::comparisonWanted, this, &RunRoom::comparisonWanted);
+  runList_->setToolTip(
+      makeAction(*this, tr("Runs"), tr("List the variants and your changed runs"),
+                 {QKeySequence(Qt::SHIFT | Qt::Key_B)},
+                 [this] { runList_->menu()->popup(runList_->mapToGlobal(runList_->rect().bottomLeft())); })
+          ->toolTip());
   auto* verdict = new VerdictButton(*session_, scenario_, bar_);
   verdict->setToolTip(verdict_->toolTip());
   connect(verdict, &Pill::clicked, verdict_, &QAction::trigger);
-  bar_->addStatus(verdict);
-  for (QAction* drawer : drawerActions_.first(2)) bar_->addButton(new Pill(drawer, Pill::Style::flat, bar_));
+  bar_->setRun(runList_, verdict);
+  bar_->addButton(new Pill(drawerActions_.first(), Pill::Style::flat, bar_));
   editButton_ = new Pill(tr("Edit"), Pill::Style::flat, bar_);
   editButton_->setToolTip(tr("Show or hide the tools that change the system, its faults and its expectations (E)"));
   editButton_->setCheckable(true);
   connect(editButton_, &Pill::clicked, this, &RunRoom::editorWanted);
   bar_->addButton(editButton_);
-  bar_->addButton(new Pill(details_, Pill::Style::flat, bar_));
+  for (QAction* panel : {analyse_, details_}) bar_->addButton(new Pill(panel, Pill::Style::flat, bar_));
 }
 
 void RunRoom::makeDrawers() {
@@ -188,18 +176,12 @@ void RunRoom::makeDrawers() {
   const run_file::Head& head = session_->file().head();
   story_ = new StoryPanel(head, playActions_.transport.play, drawers_);
   add(story_, tr("Story"), tr("Show or hide what the scenario is about"), Qt::Key_S);
-  knobs_ = new KnobPanel(head, scenario_ ? scenario_->knobs : std::vector<Knob>(), drawers_);
-  add(knobs_, tr("Knobs"), tr("Show or hide the scenario's knobs and seed"), Qt::Key_K);
-  connect(knobs_, &KnobPanel::runWanted, this, [this](RunOrder wanted) {
+  settings_ = new SettingsPanel(head, scenario_ ? scenario_->knobs : std::vector<Knob>(), drawers_);
+  add(settings_, tr("Settings"), tr("Show or hide the load, the seed and the scenario's settings"), Qt::Key_K);
+  connect(settings_, &SettingsPanel::runWanted, this, [this](RunOrder wanted) {
     wanted.draft = order().draft;
     emit runWanted(wanted);
   });
-  branchPanel_ = new BranchPanel(branches_, branch_, drawers_);
-  branchPanel_->setFocusProxy(&branchPanel_->tree());
-  add(branchPanel_, tr("Branches"), tr("Show or hide the list of runs and their branches"), Qt::Key_B);
-  connect(branchPanel_, &BranchPanel::chosen, this, &RunRoom::branchChosen);
-  connect(branchPanel_, &BranchPanel::comparisonWanted, this, &RunRoom::comparisonWanted);
-  connect(branchPanel_, &BranchPanel::saveWanted, this, &RunRoom::saveWanted);
 }
 
 QWidget* RunRoom::makeStageBox() {
@@ -213,60 +195,56 @@ QWidget* RunRoom::makeStageBox() {
   column->addWidget(header_);
   column->addWidget(stage_, 1);
   column->addWidget(failure_);
-  column->addWidget(makeToolRow());
 
   auto* commands = new CommandMenus(*session_, scenario_ ? &*scenario_ : nullptr, *marks_, *this);
   connect(commands, &CommandMenus::wanted, this, &RunRoom::branchWith);
-  auto* breaks = new BreakMenus(*session_, *stage_, *commands, *this);
-  connect(breaks, &BreakMenus::wanted, this, &RunRoom::breakIt);
-  connect(breaks, &BreakMenus::editWanted, this, &RunRoom::settingsWanted);
+  breaks_ = new BreakMenus(*session_, *stage_, *commands, *this);
+  connect(breaks_, &BreakMenus::wanted, this, &RunRoom::breakIt);
+  connect(breaks_, &BreakMenus::editWanted, this, &RunRoom::settingsWanted);
   whatIfMenu_ =
-      QList<QAction*>{breaks->operate(), breaks->breakNode(), breaks->cut(), makeSeparator(*this)} + whatIfMenu_;
+      QList<QAction*>{breaks_->breakNode(), breaks_->cut(), breaks_->operate(), makeSeparator(*this)} + whatIfMenu_;
   const QList<QAction*> following = makeRequestActions(*this, *stage_);
   playMenu_ << following;
   viewMenu_ << makeDiagramActions(*this, *stage_);
-  breaks->operate()->setIconText(tr("Admin"));
-  breaks->cut()->setIconText(tr("Partition"));
-  remedyButton_ = new RemedyButton(explain_, *session_, this);
-  addTool(remedyButton_);
-  for (QAction* tool : {breaks->operate(), breaks->cut(), following.first(), batch_}) addTool(tool);
+  follow_ = following.first();
+  const auto isClient = [](const Group& group) { return group.kind->has_operations; };
+  if (scenario_ && std::ranges::none_of(scenario_->groups, isClient))
+    for (QAction* action : following) disableAction(*action, tr("This system has no client, so it has no requests"));
   return box;
 }
 
+// It lies below the panels and the timeline, so that none of them moves its buttons.
 QWidget* RunRoom::makeToolRow() {
-  auto* box = new ToolRow(this);
-  box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-  auto* row = new QHBoxLayout(box);
-  followLook(*row, [row] { row->setContentsMargins(scaledPixels(24), 3, scaledPixels(24), 8); });
-  row->setSpacing(6);
-  tools_ = new QHBoxLayout;
-  row->addLayout(tools_);
+  auto* box = new QWidget(this);
+  box->setBackgroundRole(QPalette::Base);
+  box->setAutoFillBackground(true);
+  auto* row = new FlowLayout(box);
+  followLook(*row, [row] { row->setContentsMargins(scaledPixels(24), 2, scaledPixels(24), 8); });
+  auto* fault = new Pill(tr("%1 ▾").arg(breaks_->breakNode()->text()), Pill::Style::outlined, box);
+  fault->setToolTip(breaks_->breakNode()->toolTip());
+  connect(fault, &Pill::clicked, this, [this, fault] {
+    playback_->pause();
+    auto* menu = new QMenu(this);
+    breaks_->fillFaultMenu(*menu);
+    popUpMenu(menu, fault->mapToGlobal(QPoint(0, -menu->sizeHint().height())));
+  });
+  row->addWidget(fault);
+  for (QAction* action : {follow_, drawerActions_.last(), compare_})
+    row->addWidget(new Pill(action, Pill::Style::outlined, box));
   status_ = new ElidedLabel(box);
   status_->setAccessibleName(tr("Status"));
   status_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
   status_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
   status_->setForegroundRole(QPalette::PlaceholderText);
-  row->addWidget(status_, 1);
-  for (QAction* action : {drawerActions_.last(), compare_}) {
-    auto* button = new Pill(action, Pill::Style::outlined, box);
-    row->addWidget(button);
-    button->setVisible(action == compare_ ? branches_.parentOf(branch_).has_value() : branches_.count() > 1);
-    if (action != compare_) connect(&branches_, &Branches::rowsInserted, button, &QWidget::show);
-  }
-  nextButton_ = new Pill(QString(), Pill::Style::outlined, box);
-  nextButton_->hide();
-  connect(nextButton_, &Pill::clicked, next_, &QAction::trigger);
-  row->addWidget(nextButton_);
+  row->addWidget(status_);
   return box;
 }
 
-void RunRoom::addTool(QAction* action) {
-  auto* button = new Pill(action, Pill::Style::outlined, this);
-  button->setObjectName("tool");
-  addTool(button);
+bool RunRoom::endMode() {
+  if (!breaks_->cut()->isChecked()) return false;
+  breaks_->cut()->trigger();
+  return true;
 }
-
-void RunRoom::addTool(QWidget* tool) { tools_->addWidget(tool); }
 
 void RunRoom::makeDetails() {
   below_ = new PanelTabs(*session_, Panel::Place::belowStage, rows_);
@@ -277,15 +255,17 @@ void RunRoom::makeDetails() {
                         {QKeySequence(Qt::SHIFT | Qt::Key_D)},
                         [this] { setDetailsOpen(details_->isChecked(), details_->isChecked()); });
   details_->setCheckable(true);
+  transport_->setStepsShown(false);
   auto* menu = new QMenu(tr("Drawers and panels"), this);
-  menu->addActions(drawerActions_ + QList{details_, verdict_, makeSeparator(*this)});
+  menu->addActions(drawerActions_ + QList{analyse_, details_, verdict_, makeSeparator(*this)});
   viewMenu_ << menu->menuAction();
   connect(below_, &PanelTabs::closeWanted, this, [this] { setDetailsOpen(false, !beside_->isHidden()); });
   connect(beside_, &PanelTabs::closeWanted, this, [this] { setDetailsOpen(!below_->isHidden(), false); });
   for (const PanelTabs* tabs : {below_, beside_})
     connect(tabs, &PanelTabs::toggled, this, [this, tabs] {
       details_->setChecked(!below_->isHidden() || !beside_->isHidden());
-      if (!beside_->isHidden()) remedies_->hide();
+      transport_->setStepsShown(details_->isChecked());
+      if (!beside_->isHidden()) closeAnalysis();
       if (tabs->isHidden()) stage_->setFocus();
       followPassage(false);
       arrange();
@@ -332,28 +312,36 @@ void RunRoom::showDrawer(Drawer drawer) {
   if (drawers_->isAncestorOf(focusWidget())) stage_->setFocus();
   if (drawer != Drawer::none) drawers_->setCurrentIndex(static_cast<int>(drawer));
   drawers_->setVisible(drawer != Drawer::none);
-  if (drawer != Drawer::none && isNarrow(*this)) remedies_->hide();
+  if (drawer != Drawer::none && isNarrow(*this)) closeAnalysis();
   if (isCrowded()) setDetailsOpen(!below_->isHidden(), false);
   arrange();
 }
 
-void RunRoom::setRemedyPanel(QWidget* panel) {
-  remedies_->layout()->addWidget(panel);
-  remedies_->setFocusProxy(panel);
+void RunRoom::setAnalysisPanel(QWidget& panel) {
+  analysis_->layout()->addWidget(&panel);
+  analysis_->setFocusProxy(&panel);
+  panel.show();
 }
 
-void RunRoom::setRemediesOpen(bool open) {
+void RunRoom::setAnalysisOpen(bool open) {
   if (open) beside_->setOpen(false);
   if (open && (isIntroducing_ || isNarrow(*this))) showDrawer(Drawer::none);
-  if (!open && remedies_->isAncestorOf(focusWidget())) stage_->setFocus();
-  remedies_->setVisible(open);
+  if (!open && analysis_->isAncestorOf(focusWidget())) stage_->setFocus();
+  analyse_->setChecked(open);
+  analysis_->setVisible(open);
   arrange();
 }
 
-void RunRoom::showRemedies() {
-  setRemediesOpen(true);
-  remedies_->setFocus();
-  emit remediesWanted();
+void RunRoom::showAnalysis(std::optional<screens::Analysis::Tab> tab) {
+  setAnalysisOpen(true);
+  analysis_->setFocus();
+  emit analysisOpened(tab);
+}
+
+void RunRoom::closeAnalysis() {
+  if (analysis_->isHidden()) return;
+  setAnalysisOpen(false);
+  emit analysisClosed();
 }
 
 void RunRoom::introduce() {
@@ -370,11 +358,11 @@ void RunRoom::setNarrationHidden(bool hidden) {
   header_->setNarration(hidden ? SceneHeader::Narration::none : SceneHeader::Narration::conditionThenResult);
   const run_file::Head& head = session_->file().head();
   const QString name = qt(head.title.empty() ? head.scenario : head.title).simplified();
-  bar_->setTitle(hidden ? QString() : head.overrides.empty() ? name : tr("%1 (changed)").arg(name));
+  bar_->setTitle(hidden ? QString() : name);
   if (!hidden) return;
   showDrawer(Drawer::none);
   beside_->setOpen(false);
-  setRemediesOpen(false);
+  closeAnalysis();
 }
 
 void RunRoom::setPresenting(bool presenting) {
@@ -395,11 +383,6 @@ void RunRoom::setEditing(bool editing) {
   arrange();
 }
 
-void RunRoom::setUnsaved(QAction* save) {
-  if (save != nullptr) saveButton_->setDefaultAction(save);
-  saveButton_->setVisible(save != nullptr && !isEditing_);
-}
-
 // A laptop has room for a drawer or the side panels, but not for both.
 bool RunRoom::isCrowded() const { return !drawers_->isHidden() && !beside_->isHidden() && isNarrow(*this); }
 
@@ -412,21 +395,22 @@ void RunRoom::arrange() {
     return drawer->isHidden() ? 0 : chosen > 0 ? chosen : usual;
   };
   const int panels = sizeOf(below_, kBelowHeight, height() * 3 / 10);
-  rows_->setSizes({std::max(1, height() - bar_->height() - transport_->height() - panels), panels});
+  rows_->setSizes({std::max(1, rows_->height() - panels), panels});
 
   const auto share = [this](int percent) {
     return std::clamp(width() * percent / 100, scaledPixels(340), scaledPixels(520));
   };
   QList<int> widths{sizeOf(drawers_, kDrawerWidth, share(30)), sizeOf(beside_, kBesideWidth, share(25))};
-  remedyButton_->setVisible(remedies_->isHidden());
-  remedies_->setFixedWidth(std::min(share(28), width() / 2));
-  const int available = width() - (remedies_->isHidden() ? 0 : remedies_->width());
+  analysis_->setFixedWidth(std::min(std::max(scaledPixels(380), share(29)), width() * 3 / 5));
+  const int available = width() - (analysis_->isHidden() ? 0 : analysis_->width());
   widths.insert(1, std::max(1, available - widths[0] - widths[1]));
   columns_->setSizes(widths);
 }
 
 QStringList RunRoom::views() const {
-  return QStringList{QStringLiteral("stage")} + beside_->ids() + below_->ids() << QStringLiteral("remedies");
+  QStringList all = QStringList{QStringLiteral("stage")} + beside_->ids() + below_->ids();
+  for (const auto& tab : screens::Analysis::kTabs) all << qt(tab.id);
+  return all;
 }
 
 RunRoom::Sight RunRoom::sight() const {
@@ -438,13 +422,13 @@ RunRoom::Sight RunRoom::sight() const {
   sight.scenario = session_->file().head().scenario;
   const SharedAxis& axis = SharedAxis::of(*session_);
   if (!axis.showsAll()) sight.zoomed = axis.chosenSpan();
-  sight.knobsScrolled = scrollBarOf(knobs_)->value();
+  sight.settingsScrolled = scrollBarOf(settings_)->value();
   if (const QScrollBar* bar = scrollBarOf(below_->currentWidget())) sight.panelScrolled = bar->value();
   sight.diagram = stage_->diagrams().chosen();
   sight.isNarrationHidden = hideNarration_->isChecked();
   sight.openGroups = stage_->openGroups();
   sight.layout = stage_->cardLayout();
-  sight.showsRemedies = !remedies_->isHidden();
+  sight.showsAnalysis = showsAnalysis();
   return sight;
 }
 
@@ -456,12 +440,12 @@ void RunRoom::restore(const Sight& sight) {
   // A causal chain belongs to the previous run.
   beside_->setOpen(beside_->choose(sight.sidePanel == QLatin1String("why") ? QStringLiteral("log") : sight.sidePanel));
   showDrawer(sight.drawer);
-  setRemediesOpen(sight.showsRemedies);
+  setAnalysisOpen(sight.showsAnalysis);
   isIntroducing_ = sight.isIntroducing;
   stage_->showDiagram(sight.diagram);
   stage_->setOpenGroups(sight.openGroups);
   stage_->setCardLayout(sight.layout);
-  keepScrolled(knobs_, sight.knobsScrolled);
+  keepScrolled(settings_, sight.settingsScrolled);
   keepScrolled(below_->currentWidget(), sight.panelScrolled);
   if (sight.zoomed) SharedAxis::of(*session_).show(*sight.zoomed);
 }
@@ -477,8 +461,8 @@ QString RunRoom::missingViewText(const QString& view) const {
 bool RunRoom::bringToFront(const QString& view) {
   if (!views().contains(view)) return false;
   if (isIntroducing_) showDrawer(Drawer::none);
-  if (view == QLatin1String("remedies")) showRemedies();
-  if (view == QLatin1String("stage")) setRemediesOpen(false);
+  if (const auto tab = screens::Analysis::tab_named(view.toStdString())) showAnalysis(tab);
+  if (view == QLatin1String("stage")) closeAnalysis();
   for (PanelTabs* tabs : {below_, beside_}) {
     if (view == QLatin1String("stage")) tabs->setOpen(false);
     if (tabs->choose(view)) tabs->setOpen(true);

@@ -39,7 +39,8 @@ constexpr language::Key kCourseKeys[] = {
     language::value("id", ParameterType::text, "", "", "The name under which browsers save the students' work"),
     language::required_value("title", ParameterType::text, "", "Title of the course"),
     language::value("summary", ParameterType::text, "", "", "Text under the title"),
-    language::value("gallery_first", ParameterType::boolean, "false", "", "Open the site at the gallery of patterns"),
+    language::value("gallery_first", ParameterType::boolean, "false", "",
+                    "Open the site at the start screen with its patterns"),
     language::required_shaped("units", language::Shape::section_list, "The weeks or chapters, in order", &kCourseUnit),
 };
 constexpr language::Section kCourse{

@@ -31,10 +31,10 @@ inline constexpr const char* kGuiFooter =
     "by one event, n and p jump to the next and previous line of the story, and w shows the causal chain.\n"
     "\n"
     "To inject a fault, pause, select a node and press x; or press c and draw a network partition. The scenario runs "
-    "again with that fault and is identical up to that time. Each such run is a branch: k compares two branches, and "
-    "Ctrl+B saves one as a scenario file.\n"
+    "again with that fault and is identical up to that time. Shift+B lists the runs, k compares two of them, and "
+    "Ctrl+S saves the scenario. Shift+A opens Analyse, which finds remedies and weak points.\n"
     "\n"
-    "The editor (e) validates as you type. Ctrl+Space completes keys and values, and the knobs edit the text. "
+    "The editor (e) validates as you type. Ctrl+Space completes keys and values, and Settings edits the text. "
     "--view editor also opens a scenario that has errors.\n"
     "\n"
     "In the classroom: F5 is presentation mode and accepts a presenter remote, d switches to dark, b blanks the "
@@ -97,7 +97,7 @@ inline Command declare_gui(GuiOptions& options) {
   command
       .argument("subject", options.subject,
                 "A lesson, a challenge, a scenario, a run file, an experiment, a results folder, or traces (default: "
-                "the gallery)")
+                "the start screen)")
       .reads(kinds_opened());
   Option& is_new = command.flag("--new", options.is_new, "Build a system on an empty stage");
   for (const char* other : {"--seek", "--view", "--present"}) is_new.excludes(other);

@@ -139,13 +139,14 @@ TEST_CASE("a breaker and a failover act after eight mouse actions, and further e
     return one->isVisible() && one->text().contains("Saved as built.yaml");
   }));
   test::picture(shop.window, "saved");
-  Workshop::press(*shop.window.room(), "Compare");
+  Workshop::press(*shop.window.room(), "Compare runs");
   REQUIRE(test::waitUntil([&] { return shop.window.compareRoom() != nullptr; }));
   CHECK(shop.window.compareRoom()->comparison().sides()[0].session->file().fingerprint() == fingerprint);
   test::picture(shop.window, "compared");
   test::pressKey("Escape");
   REQUIRE(test::waitUntil([&] { return shop.window.desk().isOpen(); }));
 
+  Workshop::press(*shop.window.room(), "Settings");
   const QSlider& load = *shop.window.room()->findChild<LoadSlider*>()->findChild<QSlider*>();
   shop.edit([&] { test::drag(load, {load.width() * 3 / 10, load.height() / 2}, {-20, load.height() / 2}); });
   CHECK_THAT(shop.text(), Catch::Contains("poisson rate=25/s"));

@@ -92,7 +92,7 @@ TEST_CASE("a run that finishes behind a dialog is shown when the dialog has clos
   const test::MadeRun run("leader-election/first-election");
   GalleryWindow one;
   one.window.openRunFile(qt(run.path()));
-  for (const char* name : {"Save image…", "Record a GIF…", "Export as HTML…", "Save the branch…"}) {
+  for (const char* name : {"Save image…", "Record a GIF…", "Export as HTML…", "Save as…"}) {
     INFO(name);
     const QPointer room(one.window.room());
     Branches& branches = room->branches();
