@@ -13,7 +13,8 @@ struct KeptRun {
   QString scenario, variant;
   std::uint64_t seed = 1;
   QString text;
-  QString name = {};  // "With two crashes"
+  QString name = {};   // "With two crashes"
+  QString title = {};  // of the scenario
 };
 
 // It replaces an earlier run of the same scenario, and is named by its changes.

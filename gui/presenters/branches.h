@@ -102,8 +102,6 @@ class Branches final : public QObject {
   const screens::RunList& runs();
   // The list then names the branch as a remedy for that earlier one. Call it before the branch has opened.
   void setRemedy(int branch, int before) { all_[static_cast<std::size_t>(branch)]->remedied = before; }
-  // The same for a trunk that is not the scenario as it stands.
-  void setTitle(int branch, const QString& title) { all_[static_cast<std::size_t>(branch)]->title = title; }
 
   // What was changed from one order to the next: "seed 7", "system.server.count = 5, +2 more". `textBefore` is what the
   // first was run from, with what was set; an edited text is held against it.

@@ -91,6 +91,10 @@ Badge badge_of(const Scenario& scenario, const RunResult& result, bool is_after_
   return badge;
 }
 
+bool has_harm(const Scenario& scenario, const RunResult& result) {
+  return badge_of(scenario, result, true).light != Light::green || std::ranges::any_of(result.findings, is_notable);
+}
+
 nlohmann::ordered_json judged_json(const Scenario& scenario, const RunResult& result) {
   const Badge badge = badge_of(scenario, result, is_changed(scenario));
   nlohmann::ordered_json json = to_json(result);

@@ -101,6 +101,7 @@ void Batch::read_report(const Json& /*report*/) {
   if (Part table = figure_table(outline, results); table.parts.size() > 1) summary_.push_back(std::move(table));
   for (const std::string& phrase : harms.phrases()) add_text(summary_, "Finding: " + phrase);
   std::vector<std::string> notes;
+  notes.reserve(errors_.size());
   for (const auto& [seed, why] : errors_) notes.push_back(fmt::format("Seed {}: {}", seed, why));
   std::ranges::move(seed_notes(outline, results), std::back_inserter(notes));
   notes.resize(std::min(notes.size(), kBatchNotesMax));

@@ -73,7 +73,7 @@ Parts Remedies::introduction() {
     return {
         text("Orrery repeats this run with one change at a time, to find what causes its harm and what would help.")};
   return {strong("Nothing went wrong in this run, so there is nothing to repair."),
-          text("Add a fault first. Or map the limits, to see whether more load or a longer fault would do harm.")};
+          text("Add a fault, or map the limits to see whether more load or a longer fault would do harm.")};
 }
 
 std::string Remedies::status() const {

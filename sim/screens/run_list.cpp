@@ -158,6 +158,7 @@ std::vector<RunList::Entry> RunList::entries(int shown) const {
     const bool is_main = position == 0 || position == shown_text;
     if (!is_main && position + kLatestTexts < texts_.size()) continue;
     std::vector<std::string> variants;
+    variants.reserve(text.variants.size());
     for (const Variant& variant : text.variants) variants.push_back(variant.id);
     if (variants.empty()) variants.push_back(text.source.variant);
     for (const std::string& variant : variants) {

@@ -109,6 +109,18 @@ TEST_CASE("a remedy is one step of the history, and is applied only to the text 
   CHECK(one.cards().isEmpty());
 }
 
+TEST_CASE("Analyse searches for remedies if requests failed, even if the goals were met", "[slow]") {
+  SlowedDraft one(kOneWorker + "expect: [{ metric: success_rate, at_least: 10% }]\n");
+  CHECK(one.window.findChild<VerdictButton*>()->text().startsWith("✓"));
+  one.analyse("remedies");
+  CHECK_FALSE(one.cards().isEmpty());
+
+  AnalysedWindow sound;
+  sound.openText(kOneWorker);
+  sound.analyse("remedies");
+  CHECK_THAT(labelsOf(sound.panel()), Catch::Contains("there is nothing to repair"));
+}
+
 TEST_CASE("a cell of a map opens its run, and Back returns to the map and the moment", "[slow]") {
   SlowedDraft one;
   const std::string before = one.text(), harmed = one.fingerprint();

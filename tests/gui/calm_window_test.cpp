@@ -131,9 +131,31 @@ TEST_CASE("Continue offers the faults that were added to a shipped scenario", "[
     FAIL("no card " << title.toStdString());
   };
   clickCard("Continue");
-  one.reruns([&] { clickCard("With two crashes"); });
+  clickCard("With two crashes");
+  const auto showsChange = [&] { return one.window.room() != nullptr && one.window.room()->branch() == 1; };
+  REQUIRE(QTest::qWaitFor(showsChange, test::kPatienceMs));
+  REQUIRE(one.settles());
+  CHECK(one.window.room()->branches().runs().name_of(0) == "Original");
+  CHECK(one.control("Compare runs").isEnabled());
   CHECK(one.fingerprint() == crashed);
   CHECK(one.runName() == "With two crashes");
+}
+
+TEST_CASE("a long name of a run stays within the top bar", "[slow]") {
+  CalmWindow one;
+  one.setWidth(1024);
+  one.reruns([&] { one.window.open("leader-election/first-failover"); });
+  RunOrder order = one.window.room()->order();
+  for (const char* verb : {"crash", "pause", "isolate", "kill"})
+    for (const int node : {1, 2})
+      order.set << QStringLiteral("faults.%1-%2={ at: 2s, %1: server-%2 }").arg(QLatin1String(verb)).arg(node);
+  order.set << "system.server.count=5";
+  one.reruns([&] { one.window.runAgain(order); });
+  settleLayouts();
+  const RunListButton& list = one.window.room()->runList();
+  CHECK(list.text().endsWith(" …"));
+  CHECK(list.height() >= list.sizeHint().height());
+  one.checkAtEveryWidth("a long name");
 }
 
 TEST_CASE("no drawer or panel moves a button of the frame", "[slow]") {

@@ -34,10 +34,10 @@ LoadSlider::LoadSlider(RunRoom& room, EditorDesk& desk, Memory& memory)
   slider_->setPageStep(kStepsPerDoubling);
   slider_->setTracking(false);
   slider_->setFocusPolicy(Qt::TabFocus);
-  slider_->setAccessibleName(tr("Load"));
+  slider_->setAccessibleName(tr("Total load"));
   slider_->setToolTip(tr("Scale the load of all clients"));
   level_->setText(qt(load.text));
-  auto* title = new QLabel(tr("Load"), this);
+  auto* title = new QLabel(tr("Total load"), this);
   auto* grid = new QGridLayout(this);
   grid->setContentsMargins(0, 10, 0, 0);
   grid->addWidget(title, 0, 0);

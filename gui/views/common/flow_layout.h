@@ -18,7 +18,7 @@ class FlowLayout final : public QLayout {
   Qt::Orientations expandingDirections() const override { return {}; }
   bool hasHeightForWidth() const override { return true; }
   int heightForWidth(int width) const override { return arrange({0, 0, width, 0}, false); }
-  QSize sizeHint() const override { return {0, heightForWidth(QWIDGETSIZE_MAX)}; }
+  QSize sizeHint() const override { return {0, heightForWidth(QLAYOUTSIZE_MAX)}; }
   QSize minimumSize() const override { return sizeHint(); }
   void setGeometry(const QRect& area) override;
 

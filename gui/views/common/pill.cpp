@@ -60,11 +60,11 @@ void Pill::setWrapWidth(int pixels) {
 }
 
 QSize Pill::sizeHint() const {
-  constexpr int kLinesMax = 3;
+  const int linesMax = style_ == Style::outlined ? 2 : 3;
   const QFontMetrics metrics(labelFont());
   for (int width = wrapWidth_; width > 0 && width < metrics.horizontalAdvance(text()); width += scaledPixels(20))
     if (const QSize wrapped = metrics.boundingRect(QRect(0, 0, width, 0), Qt::TextWordWrap, text()).size();
-        wrapped.height() < (kLinesMax + 0.5) * metrics.lineSpacing())
+        wrapped.height() < (linesMax + 0.5) * metrics.lineSpacing())
       return {wrapped.width() + 2 + 2 * padding(), wrapped.height() + (style_ == Style::outlined ? 4 : 0)};
   const int content =
       icon().isNull() ? QFontMetrics(labelFont()).size(Qt::TextShowMnemonic, text()).width() + 2 : scaledPixels(16);

@@ -31,7 +31,8 @@ class Pill : public QToolButton {
   // Fills an outlined button, to mark the next thing to do. Underlines a tab, to mark the current one.
   void setPrimary(bool isPrimary);
   bool isPrimary() const { return isPrimary_; }
-  // A longer text is wrapped instead of elided. It gets a greater width only if it would need more than three lines.
+  // A longer text is wrapped instead of elided. It gets a greater width only if it would need more than three lines,
+  // or more than two within an outline.
   void setWrapWidth(int pixels);
   QSize sizeHint() const override;
   QSize minimumSizeHint() const override { return sizeHint().boundedTo({scaledPixels(56), QWIDGETSIZE_MAX}); }

@@ -149,15 +149,12 @@ VerdictButton::VerdictButton(RunSession& session, const std::optional<Scenario>&
   });
 }
 
-std::optional<Instant> beginOfHarm(const RunSession& session) try {
-  const auto run = session.isRecording() ? std::nullopt : scene::finished_run(session.file());
-  if (!run || badge_of(run->scenario, run->result, true).light == Light::green) return std::nullopt;
-  Instant begin = session.reached();
-  for (const RunFinding& finding : run->result.findings)
-    if (is_notable(finding) && !finding.episodes.empty()) begin = std::min(begin, finding.episodes.front().begin);
-  return begin;
+bool hasEndedWithoutHarm(const RunSession& session) try {
+  if (session.isRecording() || session.file().fingerprint().empty()) return false;
+  const auto run = scene::finished_run(session.file());
+  return run && !has_harm(run->scenario, run->result);
 } catch (const SqliteError&) {
-  return std::nullopt;  // the room reports a damaged file
+  return false;  // the room reports a damaged file
 }
 
 VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent) {

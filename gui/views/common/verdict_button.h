@@ -16,8 +16,7 @@ class VerdictButton final : public Pill {
   VerdictButton(RunSession& session, const std::optional<Scenario>& scenario, QWidget* parent);
 };
 
-// Nothing if the badge is green, or the run has no result.
-std::optional<Instant> beginOfHarm(const RunSession& session);
+bool hasEndedWithoutHarm(const RunSession& session);
 
 class VerdictView final : public QWidget {
   Q_OBJECT

@@ -103,9 +103,10 @@ void BreakMenus::fillFaultMenu(QMenu& menu) {
 // The card is about one moment, so it pauses playback and closes when the moment changes.
 void BreakMenus::openCard(const picture::Subject& subject, const QRectF& beside, bool takesFocus) try {
   if (card_ != nullptr) card_->close();
+  // An action follows all events of its instant. Slow motion can stand among them, and before the first no node runs.
+  const bool completesInstant = stage_.playback().isPlaying() || session_.event() == RecordId{};
   stage_.playback().pause();
-  // Before the first event no node runs.
-  if (session_.event() == RecordId{}) session_.seek(Instant::start());
+  if (completesInstant) session_.seek(session_.time());
   if (stage_.content().nodes.empty()) return;
   auto* card = new ActionCard(room_, stage_);
   card_ = card;

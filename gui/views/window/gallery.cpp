@@ -189,10 +189,11 @@ void Gallery::addPatterns() {
   const QString exercises =
       hasOwnCourse_ ? QString() : tr(" and %1 exercises").arg(exercise::shipped_exercises().size());
   addCard(tr("The course"), tr("%1 lessons").arg(lessons_.size()) + exercises, goingTo(kCourseShelf));
-  const QString latest = !kept_.empty()
-                             ? tr("%1, %2").arg(kept_.front().scenario.section(u'/', -1), kept_.front().name.toLower())
-                         : !recent_.empty() ? qt(recent_.front().summary)
-                                            : tr("No recent files yet");
+  const std::size_t earlier = kept_.size() + recent_.size();
+  const QString latest = earlier == 0    ? tr("No recent files yet")
+                         : earlier > 1   ? tr("%1 recent files and runs").arg(earlier)
+                         : kept_.empty() ? qt(recent_.front().summary)
+                                         : kept_.front().name;
   addCard(tr("Continue"), latest, goingTo(kRecentShelf));
 }
 
@@ -200,7 +201,7 @@ void Gallery::addRecent() {
   const bool isEmpty = recent_.empty() && kept_.empty();
   addText(tr("Continue"), tr("Your own files appear here, and the scenarios to which you have added faults.") +
                               (isEmpty ? tr(" Until then, begin with the starter of a pattern.") : QString()));
-  for (const KeptRun& run : kept_) addCard(run.name, run.scenario, [this, run] { emit keptRunWanted(run); });
+  for (const KeptRun& run : kept_) addCard(run.name, run.title, [this, run] { emit keptRunWanted(run); });
   addEntries(reference::pointers_to(recent_));
   if (!isEmpty) return;
   for (const reference::Shelf& one : reference::shelves())

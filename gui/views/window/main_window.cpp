@@ -324,8 +324,14 @@ void MainWindow::showGallery(const QString& course) {
     runScenario(firstOrderOf(subject));
   });
   connectLater(gallery_, &Gallery::keptRunWanted, [this](const KeptRun& run) {
-    runScenario({run.scenario, run.seed, run.variant, {}, run.text});
-    if (Branches* coming = workspace_.coming()) coming->setTitle(0, run.name);
+    // The original comes first, so that the two can be compared, and Undo takes the faults back.
+    runScenario({run.scenario, run.seed, run.variant, {}});
+    const auto addFaults = [this, text = run.text] {
+      desk_->noteInjection(text);
+      desk_->edit(text.toStdString());
+    };
+    if (const Branches* original = workspace_.coming())
+      connect(this, &MainWindow::roomOpened, original, addFaults, Qt::SingleShotConnection);
   });
   connectLater(gallery_, &Gallery::newWanted, [this] { openDraft(draftOf(emptyTemplate())); });
   rooms_->addWidget(gallery_);

@@ -7,8 +7,20 @@
 
 namespace orrery::gui {
 
+namespace {
+
+// It ends after a word. The list has the whole name.
+QString shortRunName(const QString& name) {
+  constexpr qsizetype kLettersMax = 56;
+  const qsizetype end = name.lastIndexOf(u' ', kLettersMax);
+  return withoutMnemonic(name.size() <= kLettersMax ? name
+                                                    : name.left(end > 0 ? end : kLettersMax) + QStringLiteral(" …"));
+}
+
+}  // namespace
+
 RunListButton::RunListButton(Branches& branches, int shown, QWidget* parent)
-    : Pill(tr("▾ Run: %1").arg(qt(branches.runs().name_of(shown))), Style::outlined, parent),
+    : Pill(tr("▾ Run: %1").arg(shortRunName(qt(branches.runs().name_of(shown)))), Style::outlined, parent),
       branches_(branches),
       shown_(shown) {
   setAccessibleName(tr("Run"));

@@ -174,8 +174,7 @@ void RunRoom::makeAnalysisActions() {
 }
 
 void RunRoom::readHarm() {
-  if (session_->isRecording() || !mayHaveHarm_ || session_->file().fingerprint().empty() || beginOfHarm(*session_))
-    return;
+  if (!mayHaveHarm_ || !hasEndedWithoutHarm(*session_)) return;
   mayHaveHarm_ = false;
   emit harmKnown();
 }

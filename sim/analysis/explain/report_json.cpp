@@ -82,9 +82,10 @@ Json remedy_json(const Remedy& remedy) {
 std::string report_json(const Report& report) {
   constexpr std::string_view kTypes[] = {"cause", "how", "helps", "no_help", "note"};
   Json findings = Json::array();
-  for (const auto& [finding, text, lines, follows] : report.findings) {
+  for (const auto& one : report.findings) {
+    const RunFinding& finding = one.finding;
     Json rows = Json::array();
-    for (const Line& line : lines) {
+    for (const Line& line : one.lines) {
       const auto type = static_cast<std::size_t>(line.type);
       rows.push_back({{"type", kTypes[type]},
                       {"label", kLineLabels[type]},
@@ -100,9 +101,9 @@ std::string report_json(const Report& report) {
                         {"evidence", finding.evidence},
                         {"part", finding.part},
                         {"amount", finding.amount},
-                        {"text", text},
+                        {"text", one.text},
                         {"mechanism", finding.kind == Harm::missed_expectation ? "" : mechanism_text(finding)},
-                        {"follows", follows ? Json(*follows) : Json()},
+                        {"follows", one.follows ? Json(*one.follows) : Json()},
                         {"lines", rows}});
   }
   Json remedies = Json::array();
