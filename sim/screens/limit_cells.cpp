@@ -14,6 +14,9 @@ namespace {
 
 using explain::CellState;
 
+// A screen's cell has no room for its figures, so its mark tells whether the verdict would be red.
+constexpr explain::CellStateWords kSlightHarm{"", "~", "slight harm"};
+
 CellState state_of(const Json& cell) {
   const auto* found = std::ranges::find(explain::kCellStates, text_in(cell, "state"), &explain::CellStateWords::name);
   return found == explain::kCellStates.end() ? CellState::not_run
@@ -46,11 +49,12 @@ std::string LimitCell::name(const std::string& remedy) const {
 }
 
 Part LimitCell::part(const std::string& remedy, bool is_final) const {
-  constexpr std::array kShades{Shade::good, Shade::warning, Shade::severe, Shade::plain};
+  constexpr std::array kShades{Shade::good, Shade::bad, Shade::severe, Shade::plain};
   const CellState state = state_of(json());
-  const explain::CellStateWords& words = explain::words_of(state);
+  const bool is_slight = state == CellState::recovers && text_in(json(), "light") != "red";
+  const explain::CellStateWords& words = is_slight ? kSlightHarm : explain::words_of(state);
   Part cell{.type = Part::Type::cell,
-            .shade = kShades.at(static_cast<std::size_t>(state)),
+            .shade = is_slight ? Shade::warning : kShades.at(static_cast<std::size_t>(state)),
             .id = fmt::format("cell/{}/{}/{}", map, load, length),
             .tip = name(remedy)};
   if (!has_run() && !is_final) return cell;
@@ -66,9 +70,10 @@ Part LimitCell::part(const std::string& remedy, bool is_final) const {
 
 std::string limits_legend(const Json& limits) {
   std::string marks;
-  for (const CellState state : {CellState::no_harm, CellState::recovers, CellState::never_recovers})
-    marks += fmt::format("{}{}\u00a0{}", marks.empty() ? "" : "; ", explain::words_of(state).mark,
-                         explain::words_of(state).meaning);
+  for (const explain::CellStateWords& words :
+       {explain::words_of(CellState::no_harm), kSlightHarm, explain::words_of(CellState::recovers),
+        explain::words_of(CellState::never_recovers)})
+    marks += fmt::format("{}{}\u00a0{}", marks.empty() ? "" : "; ", words.mark, words.meaning);
   return fmt::format("{} Click a cell to open its run. {}; (\u00a0)\u00a0inferred.",
                      explain::axes_text(text_in(limits, "fault")), marks);
 }

@@ -132,6 +132,8 @@ std::string RunList::plain_name(std::size_t position, const std::string& variant
            (name.empty() ? "" : ", " + scene::phrase::uncapitalised(name));
   if (const std::string changes = both(text.settled, text.changes); !changes.empty())
     name += (name.empty() ? "with " : ", with ") + changes;
+  // A title can be the name of a file or of a group.
+  if (!text.title.empty() && name.starts_with(text.title)) return name;
   return name.empty() ? "Original" : scene::phrase::capitalised(name);
 }
 

@@ -31,7 +31,7 @@ PICTURES = {
     "challenge.png": f"challenges/friday-night --design handout/design.yaml {WINDOW}",
     "compared.png": "one-crash.orrery --compare two-crashes.orrery --seek 3.3s --size 1600x900",
     "editor.png": f"ambassador/first-retry --seek 5s --view editor {WINDOW}",
-    "weak-points.png": "composed/online-boutique --view weak-points --size 1366x768",
+    "weak-points.png": "composed/online-boutique --seek 14s --view weak-points --size 1366x940",
     "lesson.png": "lessons/sharding --step 9 --size 1366x768",
     "ambassador.png": f"ambassador/first-retry --seek 3.3s {PATTERN}",
     "circuit-breaker.png": f"circuit-breaker/first-trip --seek 3.5s {PATTERN}",

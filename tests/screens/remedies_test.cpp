@@ -74,7 +74,9 @@ TEST_CASE("each cell of a map opens a run with the harm that its mark promises",
     const auto copy = one.take<OpenCopy>();
     CHECK(cell.tip.starts_with(copy.name + ": "));
     const Scenario scenario = load_scenario_text(copy.source.scenario_text()).value();
-    CHECK(run_outcome(scenario, result_of(copy.source)).costs().empty() == (cell.shade == Shade::good));
+    const RunOutcome outcome = run_outcome(scenario, result_of(copy.source));
+    CHECK(outcome.costs().empty() == (cell.shade == Shade::good));
+    CHECK((light_of(outcome) == Light::red) == (cell.text == "•"));
     one.show_copy(copy);
     CHECK(one.part(cell.id).is_current);
     CHECK_THAT(one.labelled("Apply").at(0).disabled_reason, Catch::Contains("Back returns"));

@@ -46,7 +46,7 @@ std::vector<Candidate> alternatives_of(const Scenario& scenario) {
   for (const Variant& other : scenario.variants)
     if (!scenario.variant.empty())
       add(overrides_towards(other, scenario, without_variant), capitalised(other.title),
-          "the settings of the variant " + other.id, Candidate::Source::variant);
+          "The settings of the variant " + other.id, Candidate::Source::variant);
   for (const Knob& knob : scenario.knobs) {
     const std::string now = value_in(root, knob.path), label = knob.label.empty() ? knob.path : knob.label;
     for (const std::string& value : knob.values.empty() ? std::vector{knob.low, knob.high} : knob.values)

@@ -33,13 +33,14 @@ Json relatives_json(const Remedy& remedy) {
 }
 
 Json cell_json(const LimitMap::Cell& cell) {
-  return {
-      {"state", words_of(cell.state).name},
-      {"costs", cost_labels(cell)},
-      {"inferred", cell.is_inferred},
-      {"outcome", cell.state == LimitMap::Cell::State::not_run || cell.is_inferred ? Json() : to_json(cell.outcome)},
-      {"overrides", overrides_json(cell.overrides)},
-      {"option", trials::option_of(cell.overrides)}};
+  const bool was_run = cell.state != LimitMap::Cell::State::not_run && !cell.is_inferred;
+  return {{"state", words_of(cell.state).name},
+          {"costs", cost_labels(cell)},
+          {"inferred", cell.is_inferred},
+          {"outcome", was_run ? to_json(cell.outcome) : Json()},
+          {"light", was_run ? Json(light_name(light_of(cell.outcome))) : Json()},
+          {"overrides", overrides_json(cell.overrides)},
+          {"option", trials::option_of(cell.overrides)}};
 }
 
 Json limits_json(const Limits& limits) {
