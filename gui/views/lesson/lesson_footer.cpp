@@ -23,7 +23,7 @@ LessonFooter::LessonFooter(LessonScript& script, QWidget* parent)
   for (QPushButton* button : {back_, steps_, explore_, next_}) button->setFocusPolicy(Qt::TabFocus);
   steps_->setFlat(true);
   next_->setDefault(true);
-  back_->setText(tr("‹ Back"));
+  back_->setText(tr("‹ Previous"));
   back_->setToolTip(tr("Go back (Page Up)"));
   steps_->setToolTip(tr("Go to a step (G)"));
   explore_->setText(tr("Explore"));

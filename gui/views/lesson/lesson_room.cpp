@@ -87,7 +87,7 @@ void LessonRoom::makeActions() {
   playActions_ = {
       add(tr("Next"), tr("Skip to the stop, show the answer or a solution, or play the next step; also Space or Right"),
           {Qt::Key_PageDown}, [this] { script_.next(); }),
-      add(tr("Back"), tr("Hide the answer, or return to the previous step; also Left"), {Qt::Key_PageUp},
+      add(tr("Previous"), tr("Hide the answer, or return to the previous step; also Left"), {Qt::Key_PageUp},
           [this] { script_.back(); }),
       add(tr("Pause"), tr("Pause or resume playback"), {Qt::Key_P}, [this] { deck_->setPaused(!deck_->isPaused()); }),
       add(tr("Replay"), tr("Play this step again"), {Qt::Key_R}, [this] { script_.replay(); }),
