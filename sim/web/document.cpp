@@ -95,7 +95,7 @@ EditedText with_knob(const Scenario& scenario, const std::string& path, const st
     return gui::withSetting(scenario.source, scenario.variant, path,
                             is_verbatim ? value : gui::changeOf({path, *one.parameter, one.value}, value).yaml);
   }
-  return tl::unexpected("the scenario has no knob " + path);
+  return tl::unexpected("the scenario has no setting " + path);
 }
 
 }  // namespace

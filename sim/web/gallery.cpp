@@ -1,5 +1,4 @@
 // The data of the start screen. The site's build stores it in the page, which then needs no engine to show it.
-#include "analysis/fuzz/catalog.h"
 #include "editing/template_texts.h"
 #include "experiment/catalog.h"
 #include "export/page/tables.h"
@@ -39,8 +38,7 @@ Json batch_json(const scene::RecordedBatch& batch, page::ShapeTable& shapes) {
 Json on_gallery(const Json& request) {
   Json gallery{{"template", gui::kEmptySystem},
                {"version", program_version()},
-               {"mostBytes", kTextFileBytesMost},
-               {"searchRuns", fuzz::kDefaultRuns}};
+               {"mostBytes", kTextFileBytesMost}};
   for (const reference::Entry* entry : reference::scenarios_in_teaching_order())
     gallery["scenarios"].push_back({{"name", entry->name}, {"title", entry->summary}, {"question", entry->question}});
   for (const reference::Shelf& shelf : reference::shelves())

@@ -46,10 +46,14 @@ Json on_build(const Json& request);
 // runs.cpp
 Json on_run(const Json& request);
 Json on_verdict(const Json& request);
-Json on_summarise(const Json& request);
 
-// remedies.cpp
+// screens.cpp. Each keeps its presenter between requests.
+Json on_analysis(const Json& request);
+Json on_run_list(const Json& request);
+
+// searches.cpp
 Json on_explain(const Json& request);
+Json on_weak_points(const Json& request);
 
 // failure_search.cpp
 Json on_fuzz(const Json& request);
@@ -77,10 +81,6 @@ Json on_check_design(const Json& request);
 Json on_design_choices(const Json& request);
 Json on_edit_design(const Json& request);
 Json on_grade_design(const Json& request);
-
-// weak_points.cpp
-Json on_weak_points(const Json& request);
-Json on_probe(const Json& request);
 
 // trace_import.cpp
 Json on_is_traces(const Json& request);

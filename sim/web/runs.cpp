@@ -1,6 +1,5 @@
 // Runs a scenario, and puts results into words.
 #include <algorithm>
-#include <map>
 
 #include <fmt/format.h>
 
@@ -10,18 +9,16 @@
 #include "patterns/registry.h"
 #include "presentation/cards/phrases.h"
 #include "presentation/claim/consequence.h"
+#include "presentation/request_trace.h"
 #include "run/badge.h"
 #include "run/bottleneck.h"
 #include "run/comparisons.h"
 #include "run/expectation_text.h"
 #include "run/goals.h"
-#include "run/harm_tally.h"
-#include "run/idle_faults.h"
 #include "run/launch.h"
 #include "run/report_data.h"
 #include "run/report_end.h"
 #include "run/run.h"
-#include "run/seed_summary.h"
 #include "run_file/writer.h"
 #include "web/handlers.h"
 #include "web/open_run.h"
@@ -46,7 +43,7 @@ class RunMeter final : public Sink {
     if (events <= most_events_) return;
     error_ = fmt::format(
         "This run is too large for a browser: it passed {:g} million events at {} of {}. Shorten run_for, "
-        "lower the load, or download the scenario for orrery run.",
+        "lower the load, or save the scenario for orrery run.",
         most_events_ / 1e6, to_text(last.time.since_start()), exact_text(info_->end.since_start()));
     info_->stop();
   }
@@ -81,7 +78,7 @@ Json on_run(const Json& request) {
   for (const Group& group : scenario.groups)
     if (is_program(*group.kind) && bound_program(group.name) == nullptr)
       throw std::runtime_error(
-          fmt::format("Line {}: '{}' is a program, and the page runs no programs but those of an exercise. Download "
+          fmt::format("Line {}: '{}' is a program, and the page runs no programs but those of an exercise. Save "
                       "the scenario for orrery run.",
                       group.line, group.name));
   const Outline outline = outline_of({&scenario, 1});
@@ -128,52 +125,10 @@ Json on_verdict(const Json& request) {
   return {{"sentence", sentence},
           {"checks", std::move(checks)},
           {"consequence", consequence},
+          {"hasHarm", badge.light != Light::green || std::ranges::any_of(results[0].findings, is_notable)},
+          {"hasRequests", gui::requestNear(shown_run().file, RecordId{1}, std::nullopt).has_value()},
           {"badge", {{"light", static_cast<int>(badge.light)}, {"text", badge.text}, {"note", badge.note}}},
           {"data", load_text(own, {}) + data_text(own, DataDetail::brief, {}) + unmodelled_text(own, {})}};
-}
-
-// `results` are those of one variant at several seeds.
-Json on_summarise(const Json& request) {
-  const Scenario scenario = scenario_of(request);
-  const Outline outline = outline_of({&scenario, 1});
-  std::vector<RunResult> results = results_of(request);
-  for (RunResult& result : results) result = as_judged(scenario, std::move(result));
-  SeedSummary summary;
-  HarmTally harms;
-  for (const RunResult& result : results) {
-    summary.add(result);
-    harms.add({}, result);
-  }
-  Json figures = Json::array(), findings = Json::array(), notes = Json::array();
-  for (std::size_t i = 0; i < outline.sentence.figures.size(); ++i) {
-    const Expectation& figure = outline.sentence.figures[i];
-    const std::optional<SeedSpread> spread = summary.told(i);
-    if (!spread) continue;
-    const auto text = [&](double value) { return figure_text(find_metric(figure.subject)->unit, value); };
-    figures.push_back({outline.faults.claim(claim_text(figure)), text(spread->lowest), text(spread->median),
-                       text(spread->highest), std::to_string(spread->seeds)});
-  }
-  for (const std::string& phrase : harms.phrases()) findings.push_back("Finding: " + phrase);
-  for (const RunResult& result : results)
-    if (const auto checks = findings_of({&result, 1}, {}); checks.front().verdict != Verdict::held)
-      notes.push_back(fmt::format("Seed {}: {}", result.seed, outline.faults.claim(checks.at(1).figure)));
-  if (notes.empty() && !results.empty() && expects_nothing(results.front())) {
-    LowestSuccess success;
-    for (const RunResult& result : results) success.add(result);
-    notes.push_back("The scenario sets no expectations" + success.clause());
-  }
-  for (const RunResult& result : results)
-    if (has_idle_nemesis(result)) notes.push_back(fmt::format("Seed {}: {}", result.seed, kIdleNemesis));
-  std::map<std::string, std::size_t> idle_seeds;
-  for (const RunResult& result : results)
-    for (const FaultFinding& fault : idle_faults(result)) ++idle_seeds[idle_fault_text(fault)];
-  for (const auto& [text, seeds] : idle_seeds)
-    notes.push_back(fmt::format("At {} of {} seeds, {}", seeds, results.size(), text));
-  if (const std::string text = unmodelled_text(results, {}); !text.empty()) notes.push_back(text);
-  return {{"figures", std::move(figures)},
-          {"findings", std::move(findings)},
-          {"notes", std::move(notes)},
-          {"damage", harms.damage_clause()}};
 }
 
 }  // namespace orrery::web

@@ -234,7 +234,7 @@ Json on_compare(const Json& request) {
   shown.compared = std::make_unique<OpenRun>(request.at("trace"));
   if (!shown.claims.empty()) {
     shown.compared_claims = {shown.claims.front()};
-    shown.compared_claims.front().name = "This run";
+    shown.compared_claims.front().name = request.value("shownName", "This run");
     add_claim(shown.compared_claims, shown.compared->file, request);
   }
   return comparison_json(request, shown.run.file.path());

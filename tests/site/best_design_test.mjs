@@ -1,4 +1,4 @@
-// "Passed" describes the design that Download gives, under the present challenge.
+// "Passed" describes the design that Save gives, under the present challenge.
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
@@ -24,7 +24,7 @@ test("a card claims a pass only for its own design and challenge, and the best d
   publish("a", "challenge: two/rush.yaml", HEAD);
   await visit("a/index.html#challenge=rush");
   await user.sees("#design-price", /^0 of/);
-  const passing = (await download()).replace("workers: 1", "workers: 2");
+  const passing = (await download("Save")).replace("workers: 1", "workers: 2");
   await user.openFile("design.yaml", passing);
   await user.sees("#design-price", /^1 of/);
   await check(10);

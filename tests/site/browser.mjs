@@ -124,7 +124,7 @@ export class Visitor {
     return this.hasTouch ? this.page.touchscreen.tap(x, y) : this.page.mouse.click(x, y);
   }
 
-  /** The first visible control whose label starts with this. */
+  /** The first visible control whose label starts with this. It waits until that control takes a click. */
   async press(label) {
     await this.pointAt(await this.until(`the control ${label}`, () => this.page.evaluate(async start => {
       const control = [...(document.querySelector("dialog[open]") ?? document).querySelectorAll("a, button, summary, [role=option]")]
@@ -132,8 +132,27 @@ export class Visitor {
       control?.scrollIntoView({ block: "center" });
       for (let frame = 0; frame < 2; ++frame) await new Promise(requestAnimationFrame);
       const box = control?.getBoundingClientRect();
+      if (control?.closest("[aria-disabled=true], [data-type=card][aria-busy]")) return undefined;
       return box?.width && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     }, label)));
+  }
+
+  /** An entry of the menu. */
+  async choose(label) {
+    await this.press("Menu");
+    await this.press(label);
+  }
+
+  /** An entry of the list of runs. */
+  async chooseRun(name) {
+    await this.press("Run:");
+    await this.press(name);
+  }
+
+  /** A tab of the panel Analyse, which must be closed. */
+  async analyse(tab) {
+    await this.press("Analyse");
+    await this.press(tab);
   }
 
   async pressInScene(pattern) {
@@ -166,7 +185,7 @@ export class Visitor {
 
   async copyLink() {
     await this.page.evaluate(() => window.copied = "");
-    await this.press("Copy link");
+    await this.choose("Copy link");
     return this.until("a link", () => this.page.evaluate(() => window.copied));
   }
 
@@ -178,6 +197,11 @@ export class Visitor {
     const path = join(this.downloads, name);
     await this.press(label);
     return this.until(name, () => existsSync(path) && readFileSync(path, "utf8"));
+  }
+
+  async saveScenario(name) {
+    await this.press("Menu");
+    return this.download(name, "Save");
   }
 
   async openFile(name, bytes, input = "#file") {

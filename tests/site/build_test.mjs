@@ -70,11 +70,15 @@ test("the mouse builds a new system, whose cards stay and whose text gives the s
   await user.press("Undo");
   await user.sees("#build-parts", /service calls database/);
   assert.equal(await user.scenarioText(), text);
+
+  const other = await visit(t, "");
+  await other.openFile("my-system.yaml", await user.saveScenario("my-system.yaml"));
+  assert.equal(await other.ran(), three);
 });
 
 test("a finger drags a group onto a line and taps a fault onto a card", { skip: isFirefox && "it emulates no touch screen" }, async t => {
   const user = await visit(t, linkTo(TEXT), { width: 390, height: 844, hasTouch: true }), first = await user.ran();
-  await user.press("Build");
+  await user.press("Edit");
   await drag(user, '[data-part="group/proxy"]', '.spot[data-spot="users -> web"]');
   await user.ran(first);
   await user.press("Faults");
@@ -89,7 +93,7 @@ test("a finger drags a group onto a line and taps a fault onto a card", { skip: 
 test("the keyboard adds a pattern and changes its settings, and typed parts are listed", async t => {
   const user = await visit(t, linkTo(TEXT)), { keyboard } = user.page;
   await user.ran();
-  await enterOn(user, "[aria-controls=build-tab]");
+  await enterOn(user, "#bar [aria-controls~=build-tab]");
   await enterOn(user, "#build-shelves :nth-child(2):is(button)");
   await enterOn(user, '[data-part="pattern/circuit-breaker"]');
   await user.page.waitForSelector(".spot:focus");
@@ -103,12 +107,12 @@ test("the keyboard adds a pattern and changes its settings, and typed parts are 
   await user.sees(".setting .failing", /soon/);
   assert.deepEqual(await user.seriousFindings(), []);
   await user.enter("[name=timeout]", "321ms");
-  await user.press("Scenario");
+  await user.press("YAML");
   await user.sees("#editor", /timeout: 321ms.*breaker:.*# mine/s);
   await user.page.focus("#editor .cm-content");
   await user.withControl("End");
   await keyboard.type("  typed: { kind: client }");
-  await user.press("Build");
+  await user.press("Parts");
   await user.sees("#advice", /typed needs a connection/);
   await user.sees("#build-parts", /typed/);
 });

@@ -26,10 +26,10 @@ test("the first challenge is solved by mouse, graded alike by the command, and r
   await user.press("Challenge · 2 min");
   await user.sees("#design-stage", /The ratings become slow/);
   assert.ok(await check(user) < 50);
-  await user.press("Explain");
-  await user.sees("#tested-causes", /slowdown of ratings/);
-  await user.sees("#explain-status", /your task/);
-  assert.doesNotMatch(await user.text("#remedies-tab"), /breaker/i);
+  await user.press("Analyse");
+  await user.sees("#analyse-body", /slowdown of ratings/);
+  await user.sees("#analyse-foot", /your task/);
+  assert.doesNotMatch(await user.text("#analyse-tab"), /breaker/i);
   await user.press("Hint 1");
   await user.sees("#design-hints", /^Hint 1\s+.*$/);
 
@@ -43,16 +43,16 @@ test("the first challenge is solved by mouse, graded alike by the command, and r
   assert.equal(await check(user), 100);
   await user.sees("#design-passed", /lowest known price[^]*Next: /);
   assert.deepEqual(await user.seriousFindings(), []);
-  const design = await user.download("design.yaml");
+  const design = await user.download("design.yaml", "Save");
   assert.match(design, /failure_rate: 45%/);
   assert.equal(nativeJson("grade", "lunch-rush", join(user.downloads, "design.yaml")).submissions[0].points, 100);
   assert.ok(![...(await server).sent.keys()].some(name => name.includes("pyodide")));
 
   await user.openFile("design.yaml", design.replace(/rate=\d+/, "rate=1"));
-  await user.press("Text");
+  await user.press("YAML");
   await user.sees("#problems", new RegExp(`^Line ${design.split("rate=")[0].split("\n").length}: .*arrivals`));
   assert.equal(await check(user), 0);
-  await user.press("‹ Challenges");
+  await user.press("‹ Back");
   await user.sees("#shelf .progress", /^Last check: 0 of 100 · best design: 100 points at price 2$/);
   await user.press("Your work");
   await user.sees("#saved-work", /Last check: 0 of 100[^]*Best design: Lunch rush\s+✓ Passed at price 2/);
@@ -65,7 +65,7 @@ test("the first challenge is solved by mouse, graded alike by the command, and r
   await other.sees("#problems", /arrivals/);
   await other.press("Hint 2");
   await other.press("Restore your design");
-  assert.equal(await other.download("design.yaml"), design);
+  assert.equal(await other.download("design.yaml", "Save"), design);
   await other.press("Remove Circuit breaker");
   await other.sees("#design-price", /^0 of/);
   await other.press("Undo");
@@ -80,7 +80,7 @@ test("a click and the focus survive a result that arrives between the press and 
   await (await user.page.waitForSelector('.spot[data-spot="app -> ratings"]')).click();
   await user.sees("#headline", /After your change/);
   await user.sees("#design-price", /^2 of/);
-  const design = await user.download("design.yaml");
+  const design = await user.download("design.yaml", "Save");
 
   await user.page.hover("#design-stages button");
   await mouse.down();

@@ -94,10 +94,10 @@ test("a student tries a fault and a value in a lecturer's lesson, returns to it,
   const live = await inLivePage(user), taught = await live.ran();
   assert.equal(taught, fingerprintOf("one", "--variant", "few", "--seed", "7", "--set", "system.web.workers=2",
     "--set", "faults.lesson-2={ at: 500ms, pause: web, for: 300ms }"));
-  await live.press("Break a node");
+  await live.press("Add a fault");
   await live.press("Crash");
   const crashed = await live.ran(taught);
-  await live.press("Knobs");
+  await live.press("Settings");
   await live.page.$eval("#knobs input", field => { field.focus(); field.select(); });
   await user.page.keyboard.type("poisson rate=33/s\n");
   await live.ran(crashed);

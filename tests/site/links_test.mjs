@@ -20,7 +20,7 @@ test("Copy link copies during the click, and its link says so if it is cut short
   publish("a", "exercise: one/echo");
   await visit("a/index.html#scenario=leader-election/first-election&at=0");
   const original = await user.ran();
-  for (const label of ["Break a node", "Crash"]) await user.press(label);
+  for (const label of ["Add a fault", "Crash"]) await user.press(label);
   const crashed = await user.ran(original), { hash } = new URL(await user.copyLink());
   assert.equal(crashed, nativeRun(await user.scenarioText()).fingerprint);
   // WebKit gets its real clipboard. The others get one that follows WebKit's rule.
@@ -29,7 +29,7 @@ test("Copy link copies during the click, and its link says so if it is cut short
     navigator.clipboard.writeText = () => window.event?.type === "click" ? Promise.resolve() : Promise.reject();
     if (isReal) delete navigator.clipboard.writeText;
   }, isWebKit);
-  await user.press("Copy link");
+  await user.choose("Copy link");
   assert.equal((await user.sees("#notice, #link", /Link copied|Copy this link/))[0], "Link copied");
 
   const ends = [...hash.matchAll(/[&=]/g)].flatMap(({ index }) => [index - 1, index + 1]);

@@ -32,7 +32,7 @@ async function checkTrial(browser, page, argument) {
   const { picture } = await user.page.evaluate(() => window.times);
   if (file) {
     await user.openFile("design.yaml", readFileSync(file));
-    await user.sees("[data-state=ready] #design-undo:enabled", /Undo/);
+    await user.sees("[data-state=ready] #design-undo[aria-disabled=false]", /Undo/);
   }
   await user.page.evaluate(noteCheck);
   await user.press("Check");
@@ -43,7 +43,7 @@ async function checkTrial(browser, page, argument) {
 async function trial(browser, address) {
   const user = await Visitor.open(browser, address, { prepare: noteTimes }), before = await user.ran();
   await user.seek(0.3);
-  await user.press("Break a node");
+  await user.press("Add a fault");
   await user.press("Crash");
   await user.ran(before);
   return user.page.evaluate(() => window.times).finally(() => user.context.close());

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { isFirefox, launch, library, linkTo, native, nativeRun, offlinePage, serve, Visitor } from "./browser.mjs";
+import { isFirefox, launch, library, linkTo, nativeRun, offlinePage, serve, Visitor } from "./browser.mjs";
 
 const browser = launch(), server = serve();
 after(async () => (await browser).close());
@@ -40,12 +40,12 @@ test("from a disk: play the election, crash the leader, change a timeout, and sh
   await user.pressInScene(/^leader/);
   await user.press("Crash");
   const crashed = await user.ran(original);
-  await user.press("Knobs");
+  await user.press("Settings");
   await user.enter("#knobs input", "100ms..200ms");
   const changed = await user.ran(crashed);
   await user.seek(0.5);
   await user.sees("#headline", /is down|crash/);
-  const link = await user.copyLink(), text = await user.download("first-failover.yaml");
+  const link = await user.copyLink(), text = await user.saveScenario("first-failover.yaml");
   assert.match(text, /crash: leader of server/);
   assert.match(text, /election_timeout: 100ms\.\.200ms/);
   assert.equal(changed, fingerprintOf(text));
@@ -55,9 +55,9 @@ test("from a disk: play the election, crash the leader, change a timeout, and sh
   assert.equal(await friend.text("#here"), await user.text("#here"));
 
   await user.page.bringToFront();
-  await user.press("Undo");
+  await user.choose("Undo");
   assert.equal(await user.ran(changed), crashed);
-  await user.press("Undo");
+  await user.choose("Undo");
   assert.equal(await user.ran(crashed), original);
 });
 
@@ -91,6 +91,9 @@ test("the first picture needs two files of at most 5 MB together", async t => {
 
 test("the start screen leads to every shipped scenario and the lessons, and searches", async t => {
   const user = await visit(t, "#"), links = key => user.page.$$eval(`#shelf a[href^="#${key}"]`, all => all.map(one => one.hash)), found = [];
+  assert.match(await user.text("#shelf > a:nth-child(-n+8)"), /^(?:[^▶]+▶\S* Watch\s*){8}$/);
+  await user.press("All scenarios");
+  await user.sees("#shelf-title", /All scenarios/);
   for (const shelf of await links("shelf")) {
     await user.page.evaluate(hash => new Promise(done => { onhashchange = () => done(); location.hash = hash; }), shelf);
     found.push(...(await links("scenario")).map(hash => hash.split("=")[1]));
@@ -102,8 +105,10 @@ test("the start screen leads to every shipped scenario and the lessons, and sear
   await user.page.$eval("#search", field => field.select());
   await user.page.type("#search", "first-trip");
   await user.page.waitForSelector('#shelf a[href$="first-trip"] canvas:not(.placeholder)');
-  await user.press("‹ All patterns");
-  await user.press("Lesson");
+  await user.press("‹ Back");
+  await user.until("the shelf without the search", async () => !/found for/.test(await user.text("#shelf-title")));
+  await user.page.evaluate(() => location.hash = "shelf=library");
+  for (const label of ["Sharding", "‹ Back", "Leader election", "Lesson"]) await user.press(label);
   await user.page.waitForFunction(() => document.title.startsWith("Leader election"));
 });
 
@@ -114,10 +119,11 @@ variants:
   - { id: one, title: Two workers }
   - { id: two, title: One worker, set: { system.web.workers: 1 } }\n`;
   const user = await visit(t, linkTo(text)), first = await user.ran();
-  await user.press("One worker");
+  await user.chooseRun("One worker");
   const second = await user.ran(first);
   assert.equal(second, fingerprintOf(text, "--variant", "two"));
   await user.sees("#verdict", /1 expectation missed/);
+  await user.press("Settings");
   await user.enter("#seed", seed);
   const third = await user.ran(second);
   assert.equal(third, fingerprintOf(text, "--variant", "two", "--seed", seed));
@@ -142,7 +148,7 @@ variants: [{ id: one }, { id: two, set: { system.web.workers: 1 } }]\n`;
   };
   const user = await visit(t, linkTo(text), { prepare });
   await user.until("the other variant's run", () => user.page.evaluate(() => window.asked));
-  await user.press("Scenario");
+  for (const label of ["Edit", "YAML"]) await user.press(label);
   await user.enter("#editor .cm-content", "orrery: 99");
   await user.sees("#stopped-text", /previous run/);
   await user.press("Story");
@@ -153,6 +159,7 @@ variants: [{ id: one }, { id: two, set: { system.web.workers: 1 } }]\n`;
 test("the load slider reruns until something breaks, one Undo reverts it, and Compare says what changed", async t => {
   const user = await visit(t, linkTo(SERVICE)), usual = await user.ran();
   await user.sees("#verdict.held", /✓/);
+  await user.press("Settings");
   const box = await (await user.page.$("#load")).boundingBox();
   await user.page.mouse.move(box.x + box.width * 0.2, box.y + 12);
   await user.page.mouse.down();
@@ -165,12 +172,12 @@ test("the load slider reruns until something breaks, one Undo reverts it, and Co
   const heavy = await user.ran();
   assert.equal(heavy, fingerprintOf(SERVICE.replace("50/s", rate)));
   await user.sees("#verdict.failed", /1 goal missed/);
-  await user.press("Compare");
+  await user.press("Compare runs");
   await user.sees("#differences", /Success rate of users\s+100.00%\s+\d+.\d+%\s+worse/);
   await user.sees("#differences", /^Worse: failed requests rose from 0 .*\s+users: arrivals .*50\/s → /);
   await user.press("The other run");
   await user.sees("#other-headline", /\w/);
-  await user.press("Undo");
+  await user.choose("Undo");
   assert.equal(await user.ran(heavy), usual);
 });
 
@@ -186,7 +193,7 @@ test("Why shows the causes of a node's state, and a panel follows the run", asyn
 
 test("the editor marks errors at their lines and completes keys, and a draft survives a reload and other work", async t => {
   const user = await visit(t, linkTo(SERVICE)), first = await user.ran();
-  await user.press("Scenario");
+  for (const label of ["Edit", "YAML"]) await user.press(label);
   await user.page.focus("#editor .cm-content");
   await user.withControl("End");
   await user.page.keyboard.type("s");
@@ -218,36 +225,21 @@ test("the editor marks errors at their lines and completes keys, and a draft sur
   assert.equal(edited, fingerprintOf(SERVICE, "--seed", "7"));
   await user.openFile("windows.yaml", Buffer.from("\ufeff" + SERVICE.replace(/\n/g, "\r\n"), "utf16le"));
   assert.equal(await user.ran(edited), first);
-  for (const label of ["‹ Gallery", "Continue", "mine.yaml"]) await user.press(label);
+  await user.choose("Start screen");
+  for (const label of ["Continue", "mine.yaml"]) await user.press(label);
   assert.equal(await user.ran(), edited);
   await user.openFile("picture.png", Buffer.from([137, 80, 78, 71, 0, 0, 1]));
   await user.sees("#notice", /picture.png.*error/);
   assert.equal(await user.fingerprint(), edited);
 });
 
-test("100 seeds agree with --seeds, and can be cancelled", async t => {
-  const text = SERVICE.replace("100ms", "27ms"), user = await visit(t, linkTo(text));
-  await user.press("100 seeds");
-  const [, held] = await user.sees("#batch-status", /^Held at (\d+) of 100 seeds$/);
-  const failed = native("run", text, "--seeds", "1..100", "--json").trim().split("\n").map(JSON.parse).filter(run => run.verdict === "failed");
-  assert.ok(held > 0 && held < 100);
-  assert.equal(await user.text(".seeds .failed"), failed.map(({ seed }) => "✗" + seed).join("\n"));
-  await user.press("Close");
-  await user.openFile("long.yaml", SERVICE.replace("2s", "100h"));
-  await user.sees("#title", /long.yaml/);
-  for (const label of ["Cancel", "100 seeds", "Cancel"]) await user.press(label);
-  await user.sees("#batch-status", /Cancelled/);
+test("a run can be cancelled, and what needs a run then says so", async t => {
+  const user = await visit(t, linkTo(SERVICE.replace("2s", "100h")));
+  await user.press("Cancel");
   await user.sees("#stopped", /cancelled/);
-});
-
-test("Find a failure gives the example that orrery fuzz gives", async t => {
-  const text = shipped("cqrs/write-and-publish"), variant = text.match(/variants:[^]*?id: ([\w-]+)/)[1];
-  const user = await visit(t, linkTo(text)), before = await user.ran();
-  await user.press("Find a failure");
-  await user.press("Watch the failure");
-  const [{ example }] = JSON.parse(native("fuzz", text, "--first", "--json", "--variant", variant)).findings;
-  assert.equal(await user.ran(before), fingerprintOf(example.scenario_text, "--seed", String(example.seed)));
-  await user.sees("#verdict.failed", /✗/);
+  await user.page.click("#analyse");
+  await user.sees("#notice", /There is no run yet/);
+  assert.equal(await user.text("#analyse-tab"), "");
 });
 
 test("a finding leads to its beginning", async t => {
@@ -258,12 +250,11 @@ test("a finding leads to its beginning", async t => {
   await user.sees("#here", /^1\./);
 });
 
-test("neither the verdict nor Find a failure reassures without a check", async t => {
+test("neither the verdict nor Random faults reassures without a check", async t => {
   const user = await visit(t, linkTo(SERVICE.split("expect:")[0].replace("50/s", "5/s")));
   await user.sees("#verdict", /^✓ No request failed$/);
-  await user.press("Find a failure");
-  await user.sees("#batch", /No invariant was checked[^]*has no invariants/);
-  await user.press("Close");
+  await user.analyse("Random faults");
+  await user.sees("#analyse-body", /No invariant was checked[^]*has no invariants/);
   await user.openFile("twice.yaml", SERVICE.replace("100ms", "20ms, retry: { max_attempts: 3 }").replace("workers: 2", "workers: 9, effects: true"));
   await user.sees("#verdict.failed", /repeated [\d,]+ side effects/);
 });
@@ -344,9 +335,9 @@ for (const [theme, device] of [["light", {}], ["dark", { width: 390, height: 844
     await user.press("Isolate");
     await user.ran(original);
     await user.seek(0.9);
-    for (const [label, selector] of [["Story", "#checks"], ["Knobs", "#knobs"], ["Scenario", "#editor"], ["Compare", "#differences table"],
-      ["Details", "#notes"], ["Help", "#help"], ["Close", "#title"], ["100 seeds", "#batch table"]]) {
-      if (device.hasTouch && ["Help", "100 seeds"].includes(label)) await user.press("Menu");
+    for (const [label, selector] of [["Story", "#checks"], ["Settings", "#knobs"], ["Edit", "#build-parts"], ["YAML", "#editor"],
+      ["Compare runs", "#differences table"], ["Details", "#notes"], ["Run:", "#run-list"], ["Menu", "#commands"], ["Help", "#help"],
+      ["Close", "#title"], ["Analyse", "#analyse-body"], ["Batch", "#analyse-foot"], ["Run 100 seeds", "#analyse-body [role=table]"]]) {
       await user.press(label);
       await user.sees(selector, /\w/);
       await check();
@@ -364,7 +355,7 @@ test("after an action, a long run plays on before it is complete", async t => {
     window.order = [];
     for (const name of ["began", "ran"]) addEventListener(name, () => window.order.push([name, document.querySelector("#headline").textContent]));
   });
-  await user.press("Break a node");
+  await user.press("Add a fault");
   await user.press("Crash");
   const crashed = await user.ran(original), order = await user.page.evaluate(() => window.order);
   assert.deepEqual(order.map(([name]) => name), ["began", "ran"]);
@@ -378,7 +369,7 @@ test("the previous run comes back if a long run is cancelled after its beginning
   await user.ran();
   await user.seek(0.2);
   await user.page.evaluate(() => addEventListener("began", () => document.querySelector("#cancel").click()));
-  await user.press("Break a node");
+  await user.press("Add a fault");
   await user.press("Crash");
   await user.sees("#stopped-text", /previous run/);
   await user.until("a scene without the crash", async () => !/is down|crash/.test(await user.text("#headline")));

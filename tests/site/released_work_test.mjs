@@ -51,8 +51,8 @@ test("the homework, design, answers, draft and link of d752f762 open with their 
   await user.sees("#design-points:not(.outdated)", /10 of 10/);
   await user.sees("#design-hints", /Watch the queue/);
   assert.equal(await user.text("#design-stale"), "");
-  assert.equal(await user.download("design.yaml"), entryOf("homework", "rush").value["design.yaml"]);
-  await user.press("Start again");
+  assert.equal(await user.download("design.yaml", "Save"), entryOf("homework", "rush").value["design.yaml"]);
+  await user.choose("Start again");
   await user.sees("#design-price", /^0 of/);
   await user.press("Restore your design");
   await user.sees("#design-price", /^1 of/);

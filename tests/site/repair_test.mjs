@@ -45,10 +45,10 @@ test("a migration can be rolled back", async t => {
   await seesAtEnd(user, /After the rollback of catalog/);
 });
 
-test("the retry storm is red, and its knob turns it green", async t => {
+test("the retry storm is red, and its setting turns it green", async t => {
   const [user, first] = await visit(t, "ambassador/retry-storm", 0);
   await user.sees("#verdict.failed", /requests failed and \d+ hung; the queue of backend kept growing.*, as this example shows/);
-  await user.press("Knobs");
+  await user.press("Settings");
   await user.page.click("#knobs button");
   await user.ran(first);
   await user.sees("#verdict.held", /Goals met/);

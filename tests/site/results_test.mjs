@@ -8,7 +8,7 @@ after(async () => (await browser).close());
 
 test("Experiments begins with recorded results, and one's own file opens at its first harm", async () => {
   const user = await Visitor.open(await browser, (await server).address);
-  await user.press("Experiments");
+  for (const label of ["All scenarios", "Experiments"]) await user.press(label);
   await user.sees("#shelf > :first-child", /Published values met/);
   await user.press("Backoff with jitter");
   await user.sees("#shelf table", /no-backoff\s+mean, number of calls\s+690/);

@@ -33,8 +33,8 @@ test("the headline's first sentence is the larger one, and texts and timeline gr
 test("on a phone the scene is near the top, and stays in view beside each tab", async t => {
   const user = await watchCrash(t, { width: 390, height: 844, hasTouch: true });
   assert.ok((await boxOf(user, "#scene-box")).top < 844 / 4);
-  for (const [label, content, panel = "#desk"] of [["Knobs", "#knobs"], ["Story", "#story-text"], ["Details", "#notes", "#drawer"],
-    ["Scenario", "#editor"], ["Compare", "#differences table"]]) {
+  for (const [label, content, panel = "#desk"] of [["Settings", "#knobs"], ["Story", "#story-text"], ["Details", "#notes", "#drawer"],
+    ["Edit", "#build-parts"], ["YAML", "#editor"], ["Compare runs", "#differences table"]]) {
     await user.press(label);
     await user.sees(content, /\w/);
     const scene = await boxOf(user, "#scene-box"), tab = await boxOf(user, panel);

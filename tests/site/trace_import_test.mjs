@@ -34,7 +34,7 @@ test("traces give the command's report and draft, and the page sends nothing", a
   assert.deepEqual(await user.seriousFindings(), []);
   await user.press("Open the draft");
   assert.equal(await user.ran(), nativeRun(expected.scenario).fingerprint);
-  assert.equal(await user.download("hotrod.yaml"), expected.scenario);
+  assert.equal(await user.saveScenario("hotrod.yaml"), expected.scenario);
   assert.deepEqual([...sent.keys()], []);
   assert.deepEqual(user.errors, []);
 });

@@ -39,7 +39,7 @@ async function build() {
     return answer;
   };
   const { data, style } = ask({ do: "gallery", style: read(player, "shared.css") + read(player, "player.css") + read(here, "live.css") + read(here, "homework.css")
-    + read(here, "request.css") + read(here, "remedies.css") + read(here, "weak_points.css") + read(here, "parts.css")
+    + read(here, "request.css") + read(here, "analysis.css") + read(here, "parts.css")
     + read(here, "challenge.css") + read(here, "trace_import.css") });
   const script = bundle("main.js"), licences = read(licenceFile) + npmLicences() + writePyodide(npm, out), markup = read(player, "player.html");
   // The page decompresses the module itself, so the server needs no configuration. zlib's result is 5% larger.

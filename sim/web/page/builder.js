@@ -1,8 +1,8 @@
-// The Build tab: a palette, the list of the document's parts, and the settings of one part. Each action edits the text.
+// The tab Edit: a palette, the list of the document's parts, and the settings of one part. Each action edits the text.
 import { currentDiagram } from "../../export/player/run_scene.js";
 import { element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
-import { button, complain } from "./controls.js";
+import { button, complain, showTab } from "./controls.js";
 import { replaceText } from "./editor.js";
 import { deskEngine } from "./engine.js";
 import { sayInPalette, showPalette } from "./palette.js";
@@ -101,10 +101,7 @@ function showParts() {
   const list = element("build-parts"), key = JSON.stringify(parts.map(({ id, title, canConnect }) => [id, title, canConnect]));
   if (list.dataset.key === key) return;
   list.dataset.key = key;
-  list.replaceChildren(...Object.entries(HEADINGS).flatMap(([type, heading]) => {
-    const buttons = parts.filter(part => part.type === type).map(({ id, title }) => Object.assign(button(title || id, () => openPart(id)), { name: id }));
-    return buttons.length ? [make("dt", "quiet", heading), make("dd", "", ...buttons)] : [];
-  }));
+  list.replaceChildren(...partButtons(parts, openPart));
   for (const mark of marks) mark.remove();
   marks = parts.filter(({ canConnect }) => canConnect).map(({ spot }) => {
     const dot = make("button", "dot");
@@ -160,6 +157,18 @@ async function openPart(id) {
   opened = id ? { id, form: make("div", "") } : undefined;
   await refresh();
 }
+
+/** @param {string} id of a part, whose settings the tab opens with */
+export function showPartSettings(id) {
+  showTab("build-tab");
+  return openPart(id);
+}
+
+/** @param {Part[]} all @param {(id: string) => unknown} choose @returns {HTMLElement[]} the terms and descriptions of a list */
+export const partButtons = (all, choose) => Object.entries(HEADINGS).flatMap(([type, heading]) => {
+  const buttons = all.filter(part => part.type === type).map(({ id, title }) => Object.assign(button(title || id, () => choose(id)), { name: id }));
+  return buttons.length ? [make("dt", "quiet", heading), make("dd", "", ...buttons)] : [];
+});
 
 async function closePart() {
   const id = opened?.id;

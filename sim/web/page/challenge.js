@@ -7,12 +7,12 @@ import { DesignCheck } from "./challenge_check.js";
 import { hintsSeen, openPanel, showPanel } from "./challenge_panel.js";
 import { closeForm, openParts, showUsedParts } from "./challenge_parts.js";
 import { DesignWork, downloadDesign } from "./challenge_work.js";
-import { inputOf, notify, showTab } from "./controls.js";
+import { notify, setReason, showTab } from "./controls.js";
 import { courseItem, store } from "./course.js";
 import { currentText, undoEdit } from "./editor.js";
 import { deskEngine } from "./engine.js";
+import { setWayBack } from "./history_steps.js";
 import { cancelPlacing } from "./placing.js";
-import { showRemedies } from "./remedies.js";
 import { readScenarioFile } from "./scenario_file.js";
 import { openDocument, rerun, session } from "./session.js";
 import { storedPrograms } from "./work.js";
@@ -31,8 +31,7 @@ let opened;
 function refresh() {
   if (!opened) return;
   showPanel(opened);
-  inputOf("design-undo").disabled = inputOf("undo").disabled;
-  inputOf("design-reset").disabled = currentText() === opened.challenge.start;
+  setReason(element("design-reset"), currentText() === opened.challenge.start ? "The design is still the first one." : "");
 }
 
 /** @param {string} stage @param {string} seed */
@@ -113,6 +112,7 @@ export async function openChallenge(options) {
   notify("");
   const { id, seed } = challenge.stages[challenge.opening];
   document.body.classList.add("at-challenge");
+  setWayBack("#shelf=challenges");
   openDocument({ scenario: DESIGN_FILE, variant: "", text }, undefined, { challenge: name, stage: id, seed });
   view.isCovered = false;
   opened = { challenge, design, work, watch, check: new DesignCheck(challenge, refresh) };
@@ -129,7 +129,7 @@ export function leaveChallenge() {
   document.body.classList.remove("at-challenge");
 }
 
-/** @param {File} file such as Download writes */
+/** @param {File} file such as Save writes */
 export async function importDesign(file) {
   const mine = opened, text = await readScenarioFile(file);
   if (mine === opened) mine?.work.replace(text);
@@ -140,20 +140,16 @@ const ACTIONS = {
   "design-undo": undoEdit,
   "design-reset": ({ work }) => work.replace(work.start),
   "design-best": ({ work, check }) => work.replace(check.best()?.text ?? currentText()),
-  "design-text": () => showTab(element("text-tab").hidden ? "text-tab" : ""),
   "design-close-text": () => showTab(""),
   "design-download": () => closeForm().then(downloadDesign),
-  "design-explain": () => { pauseAtTrouble(); showRemedies(); },
+  "analyse": pauseAtTrouble,
   "design-hint": showNextHint,
   "design-check": screen => screen.check.running ? screen.check.running.life.abort() : runCheck(screen),
 };
 
 for (const [id, action] of Object.entries(ACTIONS)) element(id).onclick = () => opened && action(opened);
-element("variants").before(element("design-stage"));
-element("options").prepend(element("design-explain"));
 addEventListener("edited", onEdited);
 addEventListener("ran", onRan);
-addEventListener("tab", () => element("design-text").setAttribute("aria-expanded", String(!element("text-tab").hidden)));
 store.watch(() => {
   opened?.work.refresh();
   refresh();

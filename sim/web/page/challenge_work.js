@@ -25,7 +25,7 @@ export class DesignWork {
 
   showSaved() {
     const isLost = hasUnsavedWork(this.name);
-    setText(element("design-saved"), isLost ? "This browser does not save your work. Download it." : "");
+    setText(element("design-saved"), isLost ? "This browser does not save your work. Use Save to keep it as a file." : "");
   }
 
   save() {

@@ -4,6 +4,7 @@ import { paintDiagram } from "../../export/player/diagram.js";
 import { element, make } from "../../export/player/support.js";
 import { chooser, gallery, messageOf, showTab } from "./controls.js";
 import { runAside } from "./engine.js";
+import { listedRuns } from "./run_list.js";
 import { session } from "./session.js";
 import { refreshStage, stage } from "./stage.js";
 
@@ -22,28 +23,30 @@ import { refreshStage, stage } from "./stage.js";
 
 let work = new AbortController(), chosenName = "";
 
+/** @typedef {{name: string, order: import("./types.js").Order, isAfter?: boolean}} Candidate `isAfter` marks a change to the shown run */
+
 /**
- * @param {import("./session.js").ShownRun} shown
- * @returns {Map<string, {order: import("./types.js").Order, isAfter?: boolean}>} by name. `isAfter` marks a change to the shown run.
+ * The other runs of the list, another seed and the shipped scenario. The likeliest comes first.
+ * @param {import("./session.js").ShownRun} shown @param {import("./types.js").ListedRun[]} listed @returns {Candidate[]}
  */
-function candidates({ order, outline, rerun }) {
-  const { link, previous } = session, all = new Map(), seed = String(BigInt.asUintN(64, BigInt(outline.seed) + BigInt(1)));
-  if (rerun) all.set(rerun.name, rerun);
-  if (link.text !== order.text) all.set("Before your changes", { order: { ...order, text: link.text } });
-  if (previous) all.set("The previous run", { order: previous });
-  for (const { id, title } of outline.variants) if (id !== order.variant) all.set(title, { order: { ...order, variant: id } });
-  all.set(`Seed ${seed}`, { order: { ...order, seed }, isAfter: true });
-  if (gallery.scenarios.some(({ name }) => name === order.scenario)) all.set("The shipped scenario", { order: { ...order, text: undefined } });
-  return all;
+function candidates({ order, outline, rerun }, listed) {
+  const seed = String(BigInt.asUintN(64, BigInt(outline.seed) + BigInt(1))), position = listed.findIndex(({ isShown }) => isShown);
+  const others = listed.map((run, i) => ({ ...run, isAfter: i > position && run.order.text !== order.text })).filter(run => !run.isShown);
+  const asked = rerun && (others.find(run => run.order.text === rerun.order.text && run.order.variant === rerun.order.variant) ?? rerun);
+  const first = asked ?? others.find(({ isOrigin }) => isOrigin) ?? others.find(run => run.order.variant === order.variant);
+  /** @type {Candidate[]} */
+  const all = [...first ? [first] : [], ...others.filter(run => run !== first)];
+  all.push({ name: `With seed ${seed}`, order: { ...order, seed }, isAfter: true });
+  if (gallery.scenarios.some(({ name }) => name === order.scenario)) all.push({ name: "The shipped scenario", order: { ...order, text: undefined } });
+  return all.filter(({ name }, i) => all.findIndex(one => one.name === name) === i);
 }
 
 /** @param {string[]} lines */
 const listOf = lines => make("ul", "", ...lines.map(line => make("li", "", line)));
 
-/** @param {FigureChange[]} figures @param {boolean} isAfter the other run is the one after the change */
-function figureTable(figures, isAfter) {
-  const headings = ["Before", "After"].map(text => make("th", "", text));
-  headings[isAfter ? 0 : 1].append(make("small", "", "this run"));
+/** @param {FigureChange[]} figures @param {string[]} names of the runs before and after the change */
+function figureTable(figures, names) {
+  const headings = names.map(name => make("th", "", name));
   return !figures.length ? "" : make("table", "figures", make("tr", "", make("td", ""), ...headings, make("td", "")),
     ...figures.map(({ label, before, after, trend }) =>
       make("tr", "", make("td", "", label), make("td", "", before), make("td", trend, after), make("td", trend, trend))));
@@ -64,14 +67,14 @@ function chartOf(chart, signal) {
   return box;
 }
 
-/** @param {Comparison} comparison @param {boolean} isAfter @param {AbortSignal} signal */
-function partsOf({ verdict, trend, mainChanges, changes, leading, all, chart, notes }, isAfter, signal) {
+/** @param {Comparison} comparison @param {string[]} names @param {AbortSignal} signal */
+function partsOf({ verdict, trend, mainChanges, changes, leading, all, chart, notes }, names, signal) {
   const folded = changes.length > mainChanges.length ? [...changes, ...notes] : notes;
-  return [make("h3", trend, verdict), listOf(changes.length ? mainChanges : notes), figureTable(leading, isAfter), chartOf(chart, signal),
-    make("details", "", make("summary", "", "All differences"), listOf(folded), figureTable(all, isAfter))];
+  return [make("h3", trend, verdict), listOf(changes.length ? mainChanges : notes), figureTable(leading, names), chartOf(chart, signal),
+    make("details", "", make("summary", "", "All differences"), listOf(folded), figureTable(all, names))];
 }
 
-/** @param {string} name @param {import("./types.js").Order} order @param {boolean} isAfter as in candidates() */
+/** @param {string} name @param {import("./types.js").Order} order @param {boolean} isAfter as in Candidate */
 export function compareWithRerun(name, order, isAfter) {
   if (session.shown) session.shown.rerun = { name, order, isAfter };
   chosenName = "";
@@ -87,9 +90,11 @@ export async function showComparison() {
   stage.isComparing = false;
   element("other").hidden = true;
   if (!shown || element("compare-tab").hidden) return;
-  const others = [...candidates(shown)], index = Math.max(0, others.findIndex(([name]) => name === chosenName));
-  const { order, isAfter = false } = others[index][1];
-  const select = chooser("Compare with", others.map(([title]) => title), index);
+  const listed = await listedRuns(), shownName = listed.find(({ isShown }) => isShown)?.name ?? "";
+  if (signal.aborted) return;
+  const others = candidates(shown, listed), index = Math.max(0, others.findIndex(other => other.name === chosenName));
+  const { name, order, isAfter = false } = others[index];
+  const select = chooser("Compare with", others.map(other => other.name), index);
   select.onchange = () => {
     chosenName = select.value;
     showComparison();
@@ -99,9 +104,9 @@ export async function showComparison() {
   result.replaceChildren("Running…");
   try {
     const { trace, file } = await runAside(order, signal);
-    const comparison = await shown.engine.ask("compare", { trace, file, isAfter, name: isAfter ? "After" : "Before" });
+    const comparison = await shown.engine.ask("compare", { trace, file, isAfter, name, shownName });
     signal.throwIfAborted();
-    result.replaceChildren(...partsOf(comparison, isAfter, signal));
+    result.replaceChildren(...partsOf(comparison, isAfter ? [shownName, name] : [name, shownName], signal));
     element("other").hidden = false;
     stage.isComparing = true;
     refreshStage();

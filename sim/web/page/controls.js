@@ -70,13 +70,36 @@ export function download(name, content) {
   Object.assign(make("a", ""), { href, download: name }).click();
 }
 
+/**
+ * A disabled control keeps its place and its focus. Its reason replaces its tooltip, and a click on it shows the reason.
+ * @param {HTMLElement} control @param {string} reason empty to enable it @param {string} [tip] by default, its first tooltip
+ */
+export function setReason(control, reason, tip = control.dataset.tip ?? control.title) {
+  Object.assign(control.dataset, { tip, reason });
+  control.title = reason || tip;
+  control.setAttribute("aria-description", reason || tip);
+  control.setAttribute("aria-disabled", String(Boolean(reason)));
+}
+
+addEventListener("click", event => {
+  const control = event.target instanceof Element && event.target.closest("[aria-disabled=true]");
+  if (!(control instanceof HTMLElement)) return;
+  event.stopPropagation();
+  if (control.dataset.reason) notify(control.dataset.reason);
+}, { capture: true });
+
+let openTab = "";
+
+/** The id of the side panel's open section; empty if the panel is closed. */
+export const shownTab = () => openTab;
+
 /** @param {string} id of a section of the side panel; empty to close the panel */
 export function showTab(id) {
-  for (const tab of Array.from(element("desk-tabs").children)) {
-    const section = tab.getAttribute("aria-controls") ?? "";
-    tab.setAttribute("aria-expanded", String(section === id));
-    element(section).hidden = section !== id;
-  }
+  openTab = id;
+  for (const section of Array.from(document.querySelectorAll("#desk > div"))) section.toggleAttribute("hidden", section.id !== id);
+  for (const opener of Array.from(document.querySelectorAll("[data-tab]")))
+    opener.setAttribute("aria-expanded", String(opener.getAttribute("aria-controls")?.split(" ").includes(id)));
+  element("edit-head").hidden = id !== "build-tab" && id !== "text-tab";
   element("desk").hidden = !id;
   dispatchEvent(new Event("tab"));
 }

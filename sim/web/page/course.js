@@ -41,7 +41,6 @@ export const courseFiles = Object.fromEntries(Object.entries(course.files).map((
 // A lesson that shows this page names its frame, for live.css.
 document.body.dataset.frame = window.name;
 document.body.classList.toggle("course-first", course.isFirst);
-if (course.isFirst) element("home").textContent = "‹ Course";
 
 // Lessons and Python are files beside index.html, which the single file lacks.
 /** @param {CourseItem} item */

@@ -22,7 +22,7 @@ export function storeDraft(content, previous) {
   const value = { ...content, edited: Date.now() };
   const name = store.replace("draft", previous?.name ?? randomName(), value, previous?.value);
   if (!store.isSaved("draft", name))
-    notify("This browser does not store the draft. Download it, or copy a link.", true);
+    notify("This browser does not store the draft. Save it as a file, or copy a link.", true);
   return { name, value };
 }
 

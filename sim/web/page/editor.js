@@ -9,7 +9,7 @@ import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
 import { clamp, element } from "../../export/player/support.js";
 import { replaceControls } from "./control_lists.js";
-import { button, inputOf } from "./controls.js";
+import { button, setReason } from "./controls.js";
 import { deskEngine } from "./engine.js";
 
 const BY_CONTROL = "control";
@@ -54,8 +54,9 @@ const written = StateField.define({
 });
 
 function showHistory() {
-  inputOf("undo").disabled = !undoDepth(editor.state);
-  inputOf("redo").disabled = !redoDepth(editor.state);
+  const undoReason = undoDepth(editor.state) ? "" : "There is nothing to undo.";
+  for (const id of ["undo", "edit-undo", "design-undo"]) setReason(element(id), undoReason);
+  for (const id of ["redo", "edit-redo"]) setReason(element(id), redoDepth(editor.state) ? "" : "There is nothing to redo.");
 }
 
 /**
@@ -77,6 +78,15 @@ export function openText(doc, onChange) {
   editor.dispatch({ selection: { anchor: Math.max(0, currentText().search(/^run_for:|^system:/m)) } });
   showHistory();
   showProblems([]);
+}
+
+/** The text with its history, for resumeText(). */
+export const editorState = () => editor.state;
+
+/** @param {EditorState} state */
+export function resumeText(state) {
+  editor.setState(state);
+  showHistory();
 }
 
 /**

@@ -6,6 +6,7 @@ import { button, messageOf, notify } from "./controls.js";
 import { course, courseItem, store } from "./course.js";
 import { deskEngine, preparePython, withEngine } from "./engine.js";
 import { showHandout } from "./handout.js";
+import { setWayBack } from "./history_steps.js";
 import { exerciseOf, storedPrograms } from "./work.js";
 import {
   addModule, clearMarks, downloadWork, editedFiles, markLine, openWork, refreshWork, resetFile,
@@ -148,7 +149,7 @@ export function leaveHomework(scenario) {
   const name = exerciseOf(scenario);
   document.body.classList.remove("at-homework");
   document.body.classList.toggle("at-stage", Boolean(name));
-  element("to-exercise").setAttribute("href", "#exercise=" + name);
+  setWayBack(name ? "#exercise=" + name : "#");
 }
 
 element("work-check").onclick = () => isChecking() ? check?.life?.abort() : runCheck();

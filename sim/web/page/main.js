@@ -4,30 +4,32 @@ import { followRepublishing } from "../../export/player/republished.js";
 import { element, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
 import { openCardAtSelection } from "./action_card.js";
+import "./analysis.js";
+import "./availability.js";
 import { isBackup } from "./backup.js";
-import { findFailure, runSeeds } from "./batches.js";
 import { isBuilding } from "./builder.js";
 import { importDesign, leaveChallenge, openChallenge } from "./challenge.js";
 import { showComparison } from "./comparison.js";
 import { complain, dialogOf, download, gallery, inputOf, messageOf, notify, showTab } from "./controls.js";
+import { followStep } from "./copies.js";
 import { presentName, store } from "./course.js";
 import { storedDraft } from "./drafts.js";
 import { currentText, redoEdit, revealCursor, undoEdit } from "./editor.js";
 import { deskEngine } from "./engine.js";
 import { showFirstHarm } from "./first_harm.js";
+import { amendStep } from "./history_steps.js";
 import { isAtHomework, leaveHomework, openHomework } from "./homework.js";
-import { limitLoad, showKnobs } from "./knobs.js";
 import { fragmentOf, isCutAddress, linkOf } from "./link.js";
+import { connectMenu } from "./menu.js";
 import "./phone.js";
 import { showProgram } from "./program_tab.js";
-import { showRemedies } from "./remedies.js";
 import { readScenarioFile } from "./scenario_file.js";
 import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, session, stopRun } from "./session.js";
+import { limitLoad, showSettings } from "./settings_tab.js";
 import { showStartScreen } from "./start_screen.js";
 import { paintPictures } from "./thumbnails.js";
 import { hasTraces, importTraces, showImport } from "./trace_import.js";
 import { showVerdict } from "./verdict.js";
-import { showWeakPoints } from "./weak_points.js";
 import { importWork } from "./work_editor.js";
 import { restoreWork } from "./work_shelf.js";
 
@@ -40,7 +42,7 @@ async function openAddress() {
   leaveChallenge();
   leaveHomework(draft?.value.scenario ?? options.get("scenario") ?? "");
   if (draft) {
-    history.replaceState({ draft: draft.name }, "", "#text=");
+    amendStep({ draft: draft.name }, "#text=");
     const { scenario, variant, text } = draft.value;
     return openDocument({ scenario: presentName(scenario), variant, text }, draft);
   }
@@ -60,6 +62,7 @@ async function openAddress() {
 }
 
 function followAddress() {
+  if (followStep()) return;
   openAddress().catch(error => {
     const message = messageOf(error), isCut = message && !message.includes("cut short") && isCutAddress(location.hash);
     complain(isCut ? "This link may have been cut short.\n" + message : error);
@@ -69,7 +72,7 @@ function followAddress() {
 async function copyLink() {
   const run = isCurrent(session.shown?.order) ? { seed: view.run.seed, at: Math.floor(view.now), run: view.run.fingerprint.slice(0, 8) } : {};
   const fragment = fragmentOf({ ...currentOrder(), ...run });
-  if (!fragment) throw new Error("This scenario is too long for a link. Download it, and send the file.");
+  if (!fragment) throw new Error("This scenario is too long for a link. Save it, and send the file.");
   const link = inputOf("link-text").value = location.href.split("#")[0] + fragment;
   try {
     await navigator.clipboard.writeText(link);
@@ -99,17 +102,16 @@ const ACTIONS = {
   "new": () => { openNew("my-system.yaml", gallery.template); showTab("build-tab"); },
   "open": () => element("file").click(),
   "show-import": showImport,
+  "show-start": () => location.hash = "",
   "show-challenges": () => location.hash = "shelf=challenges",
   "show-work": () => location.hash = "shelf=work",
   "download": () => download(session.link.scenario.replace(/^.*\/|\.ya?ml$/g, "") + ".yaml", currentText()),
   "copy-link": copyLink,
-  "explain": showRemedies,
-  "seeds": runSeeds,
-  "weak-points": showWeakPoints,
-  "find": () => findFailure(false),
   "inject": openCardAtSelection,
   "undo": undoEdit,
   "redo": redoEdit,
+  "edit-undo": undoEdit,
+  "edit-redo": redoEdit,
   "verdict": () => { showTab("story-tab"); element("checks").scrollIntoView({ block: "nearest" }); },
   "cancel": () => stopRun("The run was cancelled."),
   "again": rerun,
@@ -119,8 +121,12 @@ const ACTIONS = {
 };
 
 for (const [id, action] of Object.entries(ACTIONS)) element(id).addEventListener("click", action);
-for (const tab of Array.from(element("desk-tabs").children))
-  tab.addEventListener("click", () => showTab(tab.getAttribute("aria-expanded") === "true" ? "" : tab.getAttribute("aria-controls") ?? ""));
+// A button opens the first of its sections, and a second click closes the panel. The tabs inside the panel only switch.
+for (const opener of Array.from(document.querySelectorAll("[data-tab]"))) {
+  const [section] = opener.getAttribute("aria-controls")?.split(" ") ?? [];
+  opener.addEventListener("click", () => showTab(opener.getAttribute("aria-expanded") === "true" && !opener.closest("#desk") ? "" : section));
+}
+connectMenu(element("menu"), element("commands"));
 element("file").onchange = () => openFiles(Array.from(inputOf("file").files ?? [])).catch(complain);
 addEventListener("dragover", event => event.preventDefault());
 addEventListener("drop", event => {
@@ -137,7 +143,7 @@ addEventListener("keydown", event => {
   event.preventDefault();
   ACTIONS[action]();
 });
-addEventListener("checked", () => session.outline && showKnobs(session.outline));
+addEventListener("checked", () => session.outline && showSettings(session.outline));
 addEventListener("ran", showProgram);
 addEventListener("ran", () => session.shown && showVerdict(session.shown));
 addEventListener("ran", () => session.previous || limitLoad(view.run.count));
@@ -157,10 +163,13 @@ matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => { fo
 new ResizeObserver(() => requestAnimationFrame(view.draw)).observe(element("scene-box"));
 document.fonts.ready.then(() => { paintPictures(); view.draw(); });
 
-// The player's markup is that of the exported page. The title moves up, and the side panel's tabs take its place.
-const title = element("title");
-title.replaceWith(element("desk-tabs"));
-element("home").after(title);
-element("condition").parentElement?.before(element("desk"), element("stopped"));
+// The player's markup is that of the exported page. Its title, options and speed move into the bar, and its header gets the verdict.
+element("go-back").after(element("title"));
+element("desk-tabs").append(element("more"));
+element("commands").append(element("options"));
+element("options").prepend(element("speed"));
+element("variants").after(element("run-choice"), element("design-stage"), element("status"));
+element("condition").parentElement?.before(element("stopped"));
+element("condition").parentElement?.after(element("tools"));
 setText(element("version"), gallery.version);
 followAddress();

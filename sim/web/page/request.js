@@ -8,7 +8,7 @@ import { refreshStage, stage } from "./stage.js";
 const title = make("h2", ""), canvas = make("canvas", "");
 const previous = button("‹ Previous", () => followRequest({ step: -1 })), next = button("Next ›", () => followRequest({ step: 1 }));
 const history = button("History", () => followRequest({ togglesHistory: true })), expand = button("Expand", toggleExpanded);
-const follow = button("Follow a request", () => pane.hidden ? followRequest({ near: view.count, node: view.selected < 0 ? undefined : view.selected }) : closeRequest());
+const follow = element("follow");
 const pane = make("section", "", make("div", "toolbar own-keys", title, history, expand, previous, next, button("Close", closeRequest)),
   Object.assign(make("div", "", canvas), { id: "request-box", tabIndex: 0 }));
 
@@ -45,7 +45,6 @@ export async function followRequest(choice) {
 
 Object.assign(pane, { id: "request", hidden: true }).setAttribute("aria-label", "Request");
 Object.assign(canvas, { id: "request-chart", height: 0 }).setAttribute("role", "img");
-Object.assign(follow, { id: "follow", title: "Show the waits, attempts and outcome of a request near this moment" });
+follow.onclick = () => pane.hidden ? followRequest({ near: view.count, node: view.selected < 0 ? undefined : view.selected }) : closeRequest();
 title.setAttribute("aria-live", "polite");
 element("scene-box").after(pane);
-element("inject").before(follow);

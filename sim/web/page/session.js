@@ -1,12 +1,13 @@
 // The open document and its run. Each change of the text or the variant is stored as a draft and runs again.
 import { page } from "../../export/player/data.js";
-import { togglePlay } from "../../export/player/playback.js";
+import { pause, togglePlay } from "../../export/player/playback.js";
 import { element, setText } from "../../export/player/support.js";
 import { runSource, view } from "../../export/player/view.js";
 import { messageOf, notify, showTab } from "./controls.js";
 import { savedName, storeDraft } from "./drafts.js";
-import { currentText, openText, replaceText, showProblems } from "./editor.js";
+import { currentText, editorState, openText, replaceText, resumeText, showProblems } from "./editor.js";
 import { deskEngine, MOST_EVENTS, takeEngine } from "./engine.js";
+import { amendStep, pushStep } from "./history_steps.js";
 import { fragmentOf } from "./link.js";
 import { closeStage, makeCardsDraggable, openStage, stage } from "./stage.js";
 
@@ -22,6 +23,12 @@ const LOOKAHEAD = 0.05;
 
 /**
  * @typedef {object} ShownRun
+ * @property {number} id
+ * @property {number} document
+ * @property {number} [parent] the run that it was derived from
+ * @property {string} [title] of a copy or a remedy
+ * @property {boolean} [hasHarm] known once it is judged
+ * @property {boolean} [hasRequests] likewise
  * @property {ReturnType<typeof currentOrder>} order
  * @property {import("./types.js").Outline} outline
  * @property {import("./engine.js").Engine} engine
@@ -34,30 +41,38 @@ const LOOKAHEAD = 0.05;
 
 /**
  * The window gets the event "running" when a run begins, "checked" when `outline` is new, and "ran" when `shown` is.
- * It gets "began" if the stage shows the beginning of a run before that.
+ * It gets "began" if the stage shows the beginning of a run before that, and "closed" when the document and its copies end.
  * With a `task`, the text is a design. It has no draft and no link, and the window gets "edited" when it changes.
  * @typedef {object} Session
  * @property {import("./link.js").Link & {text: string}} link what was opened
+ * @property {number} document a number that no other document has
+ * @property {boolean} [isCopy] see copies.js
+ * @property {number} [latestRun] of this document, or else the run from which this copy was opened
  * @property {string} variant
  * @property {{challenge: string, stage: string, seed: string}} [task]
  * @property {import("./drafts.js").Draft} [draft]
  * @property {import("./types.js").Outline} [outline] of the latest valid text
  * @property {ShownRun} [shown]
  * @property {import("./types.js").Order} [previous] the run that was shown before
- * @property {{at?: number, plays?: boolean}} next how the next run is first shown
+ * @property {{at?: number, plays?: boolean, title?: string, parent?: number}} next how the next run is first shown, and listed
  */
 
+/** @typedef {Omit<Session, "shown" | "previous" | "next"> & {editor: ReturnType<typeof editorState>}} KeptDocument */
+
 /** @type {Session} */
-export let session = { link: { scenario: "", variant: "", text: "" }, variant: "", next: {} };
+export let session = { link: { scenario: "", variant: "", text: "" }, document: 0, variant: "", next: {} };
 /** @type {{life: AbortController, began: number} | undefined} */
 let attempt;
-let timer = 0;
+let timer = 0, documents = 0, runs = 0;
 
 export const currentOrder = () => ({ scenario: session.link.scenario, variant: session.variant, text: currentText(), ...session.task });
 /** @param {import("./types.js").Order} order @param {{stage?: string, seed?: string}} [other] */
 export const isSameStage = (order, other) => order.stage === other?.stage && (!order.stage || order.seed === other?.seed);
 /** @param {import("./types.js").Order} [order] */
 export const isCurrent = order => order?.text === currentText() && order.variant === session.variant && isSameStage(order, session.task);
+
+/** @param {import("./types.js").Order} order @returns {boolean} whether its run is a change to the shown one */
+const continuesShown = order => session.shown?.document === session.document && isSameStage(order, session.shown.order);
 
 /** @param {"running" | "ready" | "stopped"} state @param {string} why it has stopped */
 function showState(state, why = "") {
@@ -72,7 +87,7 @@ function updateAddress() {
   if (session.task) return;
   const order = currentOrder(), isShipped = order.text === session.link.text && !/[#&]text=/.test(location.hash);
   const fragment = fragmentOf(isShipped ? { ...order, text: undefined, seed: session.link.seed } : order) ?? "#text=";
-  history.replaceState({ draft: savedName(session.draft) }, "", fragment);
+  amendStep({ draft: savedName(session.draft) }, fragment);
 }
 
 /**
@@ -113,7 +128,7 @@ function endOfBeginning() {
 async function runWhole(engine, order, outline, isOnStage) {
   const { result } = await engine.ask("run", { ...order, trace: TRACE, mostEvents: MOST_EVENTS }, share => element("progress").setAttribute("value", String(share)));
   element("progress").removeAttribute("value");
-  if (!isSameStage(order, session.shown?.order)) stage.precedent = undefined;
+  if (!continuesShown(order)) stage.precedent = undefined;
   const goesOn = await isOnStage;
   await openStage(engine, TRACE, outline, goesOn ? undefined : session.next.at);
   if (!goesOn) playIfWanted();
@@ -151,10 +166,12 @@ async function runAndShow(order, life) {
     notify("This run differs from the one that the link was made of. "
       + (session.link.warning ?? "The link may come from another version of Orrery."), true);
   const last = session.shown, { fingerprint } = view.run;
-  const before = !last || !isSameStage(order, last.order) ? undefined
+  const before = !last || !continuesShown(order) ? undefined
     : last.fingerprint === fingerprint ? last.before : { ...last.order, result: last.result };
   last?.life.abort();
-  Object.assign(session, { previous: last?.order, shown: { order, outline, engine, result, fingerprint, before, life }, next: {} });
+  const { title, parent = session.latestRun } = session.next;
+  const shown = { id: ++runs, document: session.document, parent, title, order, outline, engine, result, fingerprint, before, life };
+  Object.assign(session, { previous: last?.order, shown, latestRun: shown.id, next: {} });
   dispatchEvent(new Event("ran"));
 }
 
@@ -209,7 +226,7 @@ export function stopRun(why) {
 function keepDraft() {
   session.draft = storeDraft(currentOrder(), session.draft);
   const draft = savedName(session.draft);
-  if (history.state?.draft !== draft) history.replaceState({ draft }, "");
+  if (history.state?.draft !== draft) amendStep({ draft });
 }
 
 /** @param {boolean} isTyped */
@@ -221,11 +238,15 @@ function onTextChanged(isTyped) {
   timer = window.setTimeout(rerun, isTyped ? TYPING_MS : 0);
 }
 
-runSource.choose = index => {
-  session.variant = page.runs[index].variant;
+/** @param {string} variant */
+export function chooseVariant(variant) {
+  pause();
+  session.variant = variant;
   if (session.draft) keepDraft();
   rerun();
-};
+}
+
+runSource.choose = index => chooseVariant(page.runs[index].variant);
 
 /** @type {Promise<unknown>} */
 let edits = Promise.resolve();
@@ -245,7 +266,8 @@ makeCardsDraggable(places => editText({ places }).catch(error => notify(messageO
 
 export function closeDocument() {
   session.shown?.life.abort();
-  session = { link: session.link, variant: "", next: {} };
+  session = { link: session.link, document: 0, variant: "", next: {} };
+  dispatchEvent(new Event("closed"));
   stopRun("");
   closeStage();
   showTab("");
@@ -256,20 +278,51 @@ export function closeDocument() {
 export function openDocument(link, draft, task) {
   closeDocument();
   openText(link.text, onTextChanged);
-  session = { link: { ...link, text: currentText() }, draft, task, variant: link.variant, next: { at: link.at, plays: link.at === undefined } };
-  document.body.classList.remove("at-start");
+  const next = { at: link.at, plays: link.at === undefined };
+  session = { link: { ...link, text: currentText() }, document: ++documents, draft, task, variant: link.variant, next };
+  document.body.classList.remove("at-start", "at-copy");
   setText(element("title"), document.title = link.scenario);
   scrollTo(0, 0);
   rerun();
 }
 
+/** @returns {KeptDocument} */
+export function keptDocument() {
+  const { link, document, isCopy, latestRun, variant, draft, outline } = session;
+  return { link, document, isCopy, latestRun, variant, draft, outline, editor: editorState() };
+}
+
+/**
+ * The side panel stays as it is, and so does the stage until the run is there.
+ * @param {Omit<KeptDocument, "editor">} other @param {number} [at]
+ */
+function switchTo(other, at) {
+  pause();
+  stopRun("");
+  session = { ...other, shown: session.shown, previous: session.previous, next: { at } };
+  document.body.classList.toggle("at-copy", Boolean(other.isCopy));
+  rerun();
+}
+
+/** @param {KeptDocument} kept @param {number} at */
+export function resumeDocument({ editor, ...kept }, at) {
+  resumeText(editor);
+  switchTo(kept, at);
+}
+
+/** @param {Session["link"]} link */
+export function startCopy(link) {
+  openText(link.text, onTextChanged);
+  switchTo({ link, document: ++documents, isCopy: true, latestRun: session.shown?.id, variant: link.variant });
+}
+
 /**
  * Opens a text that has no address yet, as a new step in the browser's history.
- * @param {string} scenario @param {string} text @param {number} [at]
+ * @param {string} scenario @param {string} text
  */
-export function openNew(scenario, text, at) {
-  history.pushState(null, "", "#text=");
-  openDocument({ scenario, variant: "", text, at });
+export function openNew(scenario, text) {
+  pushStep({}, "#text=");
+  openDocument({ scenario, variant: "", text });
   keepDraft();
   updateAddress();
 }

@@ -157,5 +157,5 @@ export function closeStage() {
   board.run = undefined;
   cancelPlacing();
   Object.assign(view, { run: undefined, events: undefined, now: 0, diagram: "", panel: "", hasDetails: false, isCovered: true });
-  element("request").hidden = element("drawer").hidden = element("variants").hidden = true;
+  element("request").hidden = element("drawer").hidden = true;
 }

@@ -4,13 +4,15 @@ import { gallery, inputOf, tile } from "./controls.js";
 import { challengeItems, course, courseItems, courseSections, itemTile, store } from "./course.js";
 import { editedText, storedDrafts } from "./drafts.js";
 import { deskEngine } from "./engine.js";
+import { goBack } from "./history_steps.js";
 import { batchReport, batchTiles, findBatch } from "./recorded_batches.js";
 import { canvasOf, paintPictures, thumbnailOf } from "./thumbnails.js";
 import { drawWork } from "./work_shelf.js";
 
-const WORK = "work", COURSE = "course", PATTERNS = "patterns", CHALLENGES = "challenges";
+const WORK = "work", COURSE = "course", PATTERNS = "patterns", CHALLENGES = "challenges", LIBRARY = "library";
 const TYPES_IN_A_LINE = 3;
 const emblems = gallery.patterns.map(pattern => ({ ...pattern, canvas: canvasOf(pattern.picture) }));
+const patterns = gallery.shelves.flatMap(({ name }) => emblems.filter(emblem => emblem.name === name));
 let shownShelf = "";
 
 /** @param {string} href @param {string} classes @param {(Node | string)[]} children */
@@ -32,15 +34,20 @@ const termTile = ({ name, about }) => Object.assign(tile("#", name, about), { on
   return false;
 } });
 
+/** @param {typeof emblems[0]} emblem @returns {HTMLElement} one link, to the pattern's starter */
+function patternCard({ name, question, canvas }) {
+  const title = gallery.shelves.find(shelf => shelf.name === name)?.title ?? name;
+  const card = anchor("#scenario=" + scenariosOf(name)[0].name, "pattern", canvas, make("h2", "", title), make("p", "quiet", question),
+    make("span", "watch", "▶︎ Watch"));
+  card.setAttribute("aria-label", `Watch ${title}: ${question}`);
+  return card;
+}
+
 /** @param {typeof gallery.shelves[0]} shelf */
-function shelfCard({ name, title, about }) {
-  const emblem = emblems.find(one => one.name === name), scenarios = scenariosOf(name);
-  if (!emblem) return tile("#shelf=" + name, title, about);
-  const watch = anchor("#scenario=" + scenarios[0].name, "watch", "▶︎ Watch");
-  const lesson = courseItems.find(({ type, pattern }) => type === "lesson" && pattern === name);
-  watch.setAttribute("aria-label", "Watch " + title);
-  return make("article", "", emblem.canvas, make("h2", "", title), make("p", "quiet", emblem.question),
-    make("div", "links", watch, lesson ? anchor(lesson.href, "", "Lesson") : "", anchor("#shelf=" + name, "", `${scenarios.length} scenarios ›`)));
+function shelfTile({ name, title, about }) {
+  const link = tile("#shelf=" + name, title, about);
+  link.append(make("span", "progress", `${scenariosOf(name).length} scenarios ›`));
+  return link;
 }
 
 /** @param {string} title empty for the patterns @param {string} about @param {HTMLElement[]} items */
@@ -66,11 +73,15 @@ async function drawStartScreen() {
     document.title = "Challenges";
     fill("Challenges", "Make a system survive within a budget. You choose the parts and place them, without programming.",
       [make("section", "unit challenges", make("div", "", ...challengeItems.map(itemTile)))]);
+  } else if (shownShelf === LIBRARY) {
+    fill("All scenarios", "Each pattern has a lesson, further scenarios and exercises.", gallery.shelves.map(shelfTile));
   } else if (shelf) {
+    const lessons = courseItems.filter(({ type, pattern }) => type === "lesson" && pattern === shelf.name);
     const results = batchTiles(shelf.name);
     const exercises = courseItems.filter(({ type, pattern }) => ["challenge", "exercise"].includes(type) && pattern === shelf.name);
     fill(shelf.title, shelf.about, [...results, ...results.length ? [make("h2", "", "Single runs")] : [],
-      ...scenariosOf(shelf.name).map(scenarioTile), ...exercises.length ? [make("h2", "", "Exercises")] : [],
+      ...scenariosOf(shelf.name).map(scenarioTile), ...lessons.length ? [make("h2", "", "Lessons"), ...lessons.map(itemTile)] : [],
+      ...exercises.length ? [make("h2", "", "Exercises")] : [],
       ...exercises.map(({ href, title, summary }) => tile(href, title, summary))]);
   } else if (shownShelf === COURSE && courseItems.length) {
     document.title = course.title;
@@ -85,13 +96,14 @@ async function drawStartScreen() {
       const count = courseItems.filter(item => item.type === type).length;
       return count ? `${count} ${type}${count > 1 ? "s" : ""}` : [];
     }).slice(0, TYPES_IN_A_LINE).join(", ");
-    const cards = [...gallery.shelves.map(shelfCard), ...extent ? [tile("#shelf=" + COURSE, "The course", extent)] : [],
+    const further = [tile("#shelf=" + LIBRARY, "All scenarios", `${gallery.scenarios.length} scenarios and experiments, by pattern`),
+      ...extent ? [tile("#shelf=" + COURSE, "The course", extent)] : [],
       tile("#shelf=" + WORK, "Continue", drafts.length ? `${drafts[0].value.scenario.split("/").pop()}, ${editedText(drafts[0])}` : "Your drafts will be here")];
-    fill("", "", [...cards.filter(card => card.matches("article")), make("div", "further", ...cards.filter(card => !card.matches("article")))]);
+    fill("", "", [...patterns.map(patternCard), make("div", "further", ...further)]);
   }
 }
 
-/** @param {string} shelf a folder of the library, an experiment, "patterns", "course", "challenges" or "work"; empty for the site's first page */
+/** @param {string} shelf a folder of the library, an experiment, "patterns", "library", "course", "challenges" or "work"; empty for the site's first page */
 export function showStartScreen(shelf) {
   // Version 0.4.0 called it "drafts".
   shownShelf = shelf === "drafts" ? WORK : shelf || (course.isFirst ? COURSE : PATTERNS);
@@ -106,4 +118,9 @@ store.watch(() => [WORK, COURSE, CHALLENGES].includes(shownShelf) && drawStartSc
 element("show-challenges").hidden = !challengeItems.length;
 element("search").oninput = drawStartScreen;
 element("search").onkeydown = ({ key }) => void (key === "Enter" && drawStartScreen().then(() => element("shelf").querySelector("a")?.click()));
-Object.assign(element("all-patterns"), { href: "#shelf=" + PATTERNS, onclick: () => showStartScreen(PATTERNS) });
+// A search is no step in the browser's history.
+element("shelf-back").onclick = click => {
+  if (!inputOf("search").value.trim()) return goBack(click);
+  click.preventDefault();
+  showStartScreen(shownShelf);
+};

@@ -37,7 +37,7 @@ function showReport(report) {
     make("p", "quiet", report.legend),
     make("table", "figures", row("th", report.columns),
       ...report.operations.map(({ cells, verdict }) => row("td", cells, verdict === "differs" ? "failing" : ""))));
-  showState("complete", "Next, check the lines marked “assumed” under Scenario, and try Weak points.", report.run_error);
+  showState("complete", "Next, check the lines marked “assumed” under Edit, and try Weak points under Analyse.", report.run_error);
   element("import-open").onclick = () => {
     notify("");
     openNew(report.file_name, report.scenario);

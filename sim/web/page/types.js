@@ -9,24 +9,33 @@
  * @typedef {{scenario: string, variant: string, text?: string, seed?: string, overrides?: Override[], challenge?: string,
  *   stage?: string}} Order with a `challenge`, the text is a design, which runs in that `stage`
  * @typedef {{path: string, value: string}} Override
- * @typedef {{title: string, label: string, text: string, details: string[], effect?: string, light?: string,
- *   surprise?: string | null,
- *   from_ns?: number, overrides?: Override[]}} MatrixCell
- * @typedef {{runs: number, planned: number, summary: string, legend: string, notes: string[], columns: string[],
- *   weak_points: {cell: number, text: string}[], rows: {title: string, cells: number[]}[], cells: MatrixCell[]}} WeakPoints
  * @typedef {{summary: string, fit: string, legend: string, columns: string[], operations: {cells: string[], verdict: string}[],
  *   notes: {heading: string, items: string[]}[], run_error?: string, file_name: string, scenario: string}} ImportReport
  */
 
 /**
- * @typedef {{text: string, lines: {type: string, label: string, text: string, overrides: Override[]}[]}} Explained
+ * As in screens/part.h.
+ * @typedef {{type: string, id: string, text: string, shade: string, tip: string, disabledReason: string, share: number,
+ *   isStrong: boolean, isCurrent: boolean, isEnabled: boolean, parts: ViewPart[]}} ViewPart
  */
 
 /**
- * As in analysis/explain/explain.h. It has either the repaired `text`, or the `error` that prevents it.
- * @typedef {{name: string, detail: string, figures: string, left: number, price: string, lesson: string,
- *   holds: string, fragile: boolean, overrides: Override[], text?: string, error?: string,
- *   exports: {label: string, file: string, text: string}[]}} Remedy
+ * What a presenter asks for, by its type; see screens/requests.h.
+ * @typedef {object} Requests
+ * @property {{job: number, command: "remedies" | "causes" | "weakPoints" | "randomFaults" | "seeds", order: Order,
+ *   firstSeed: number, runs: number, expectations: boolean}} startJob
+ * @property {{job: number}} cancelJob
+ * @property {{text: string, name: string, beforeId: number, step: "apply" | "replace" | "undo"}} editText
+ * @property {{order: Order & {text: string}, name: string, at?: number, plays: boolean}} openCopy
+ * @property {{order: Order, name: string, isAfter: boolean}} compareRuns the run that is not shown
+ * @property {{name: string}} openLesson
+ * @property {{name: string, text: string}} saveFile
+ * @property {{text: string}} showError
+ */
+
+/**
+ * An entry of screens::RunList. The shown copy was opened from the one that `isOrigin`.
+ * @typedef {{name: string, order: Order & {text: string}, document: number, isShown: boolean, isOrigin: boolean}} ListedRun
  */
 
 /**
@@ -39,7 +48,6 @@
  * @property {string} template the text of a new system
  * @property {string} version
  * @property {number} mostBytes of a scenario's text
- * @property {number} searchRuns
  */
 
 /** @typedef {{severity: "error" | "warning", line: number, column: number, message: string}} Problem */
@@ -111,15 +119,16 @@
  * @property {{choices: import("./placing.js").Choice[]}} placements
  * @property {{text: string, note?: string, part?: string, at?: number}} build
  * @property {{result: object, verdict: string, file?: Uint8Array}} run
- * @property {{sentence: string, consequence: string, data: string, badge: {light: number, text: string, note: string}, checks: {verdict: string, text: string}[]}} verdict the first check is the whole
- * @property {{findings: Explained[], remedies: Remedy[], rejected: string[], runners_up: string[], summary: string}} explain
- * @property {{figures: string[][], findings: string[], notes: string[], damage: string}} summarise
+ * @property {{sentence: string, consequence: string, data: string, badge: {light: number, text: string, note: string}, checks: {verdict: string, text: string}[],
+ *   hasHarm: boolean, hasRequests: boolean}} verdict the first check is the whole
+ * @property {{view: Record<"head" | "body" | "foot", ViewPart[]>, tab: string, isRunning: boolean, requests: {type: keyof Requests}[]}} analysis
+ * @property {{entries: ListedRun[]}} runList
+ * @property {object} explain only a presenter reads it
  * @property {{report: object, hasFailed: boolean}} fuzz
- * @property {{headline: string, notes: string[], text?: string, at?: number}} shrink
- * @property {WeakPoints} weakPoints
+ * @property {object} shrink likewise
+ * @property {object} weakPoints likewise
  * @property {{isTraces: boolean}} isTraces
  * @property {ImportReport} importTraces
- * @property {{text: string}} probe
  * @property {import("../../export/player/events.js").Events & {precedent: object}} open without its methods
  * @property {Frame} frame
  * @property {{}} rival

@@ -1,4 +1,5 @@
 // The story and the verdict of the run. The other variants run afterwards, for their lines and for what compares them.
+// The window gets the event "judged" with each verdict.
 import { element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
 import { inWords, markOf, messageOf, notify } from "./controls.js";
@@ -15,8 +16,11 @@ const RIVAL_DELAY_MS = 400;
 const LIGHTS = ["held", "slow", "failed"];
 
 /** @param {import("./session.js").ShownRun} shown @param {object[]} results @param {boolean} isComplete */
-async function drawVerdict({ engine, order, before }, results, isComplete) {
-  const { sentence, consequence, data, badge, checks } = await engine.ask("verdict", { ...order, results, before });
+async function drawVerdict(shown, results, isComplete) {
+  const { engine, order, before } = shown;
+  const { sentence, consequence, data, badge, checks, hasHarm, hasRequests } = await engine.ask("verdict", { ...order, results, before });
+  Object.assign(shown, { hasHarm, hasRequests });
+  dispatchEvent(new Event("judged"));
   element("verdict").className = LIGHTS[badge.light];
   element("checks").ariaBusy = String(!isComplete);
   setText(element("verdict"), badge.text);

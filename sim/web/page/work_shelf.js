@@ -7,6 +7,7 @@ import { button, download, inputOf, messageOf, notify, tile } from "./controls.j
 import { challengeChecksum, course, courseItem, courseItems, progressOf, store } from "./course.js";
 import { bestDesignStatus } from "./design_progress.js";
 import { editedText, storedDrafts } from "./drafts.js";
+import { pushStep } from "./history_steps.js";
 import { downloadFiles, storedPrograms } from "./work.js";
 
 /** @typedef {import("../../export/player/saved/entries.js").Entry} Entry */
@@ -119,7 +120,7 @@ export async function restoreWork(file) {
     const question = `This file comes from another course, “${backup.title.slice(0, 100)}”. Add its work to this one?`;
     if (backup.course !== course.identity.id && !confirm(question)) return;
     const result = restoreEntries(store, backup.entries);
-    if (location.hash !== "#shelf=work") history.pushState(null, "", "#shelf=work");
+    if (location.hash !== "#shelf=work") pushStep({}, "#shelf=work");
     dispatchEvent(new Event("popstate"));
     setText(element("backup-result"), result);
   } catch (error) {

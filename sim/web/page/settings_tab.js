@@ -1,8 +1,9 @@
-// The scenario's knobs, its seed and the load slider.
+// The tab Settings: the scenario's main settings, its load and its seed, and the way to the settings of each part.
 import { clamp, element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
+import { partButtons, showPartSettings } from "./builder.js";
 import { replaceControls } from "./control_lists.js";
-import { button, inputOf, textField } from "./controls.js";
+import { button, inputOf, shownTab, textField } from "./controls.js";
 import { replaceText } from "./editor.js";
 import { deskEngine } from "./engine.js";
 import { currentOrder, editText, isCurrent, session } from "./session.js";
@@ -43,8 +44,9 @@ function knobRow({ path, label, help, value, values, position, missing }) {
 /** @param {import("./types.js").Outline} outline of the current text */
 function showLoad({ load: amount, loadText, variant }) {
   const slider = inputOf("load");
-  element("load-control").hidden = !amount;
-  if (!amount) return;
+  element("load-control").toggleAttribute("disabled", !amount);
+  setText(element("load-help"), amount ? "Multiplies the traffic of every client." : "This system has no client, so it has no load.");
+  if (!amount) return setText(element("load-text"), "");
   if (load.owner !== session) Object.assign(load, { owner: session, usual: new Map(), written: undefined });
   if (!load.usual.has(variant)) load.usual.set(variant, amount);
   setText(element("load-text"), loadText);
@@ -54,8 +56,14 @@ function showLoad({ load: amount, loadText, variant }) {
   Object.assign(load, { foundAt: slider.valueAsNumber, written: undefined });
 }
 
+async function showParts() {
+  if (shownTab() !== "settings-tab") return;
+  const order = currentOrder(), { parts } = await deskEngine().ask("parts", order);
+  if (isCurrent(order)) replaceControls(element("settings-parts"), partButtons(parts, showPartSettings));
+}
+
 /** @param {import("./types.js").Outline} outline of the current text */
-export function showKnobs(outline) {
+export function showSettings(outline) {
   replaceControls(element("knobs"), outline.knobs.map(knobRow));
   inputOf("seed").value = outline.seed;
   showLoad(outline);
@@ -79,6 +87,7 @@ async function followLoad() {
   }
 }
 
+for (const name of ["tab", "checked"]) addEventListener(name, showParts);
 element("load").oninput = () => {
   if (load.isBusy) return;
   load.isBusy = true;
