@@ -22,7 +22,7 @@ import { fromBase64 } from "./streams.js";
  * @property {Record<string, string>} aliases the names of the lecturer's scenarios, by their name in version 0.4.0
  * @property {string} title
  * @property {string} summary
- * @property {boolean} isFirst whether the site opens at the course instead of the gallery
+ * @property {boolean} isFirst whether the site opens at the course instead of the patterns
  * @property {{title: string, summary: string, items: CourseItem[]}[]} units
  * @property {Record<string, string>} files in base64, by their path in the module
  */
