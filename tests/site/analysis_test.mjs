@@ -37,13 +37,18 @@ async function visit(t, text, options) {
 /** @param {{path: string, value: string}[]} overrides */
 const optionsOf = overrides => overrides.flatMap(({ path, value }) => ["--set", `${path}=${value}`]);
 
+/** @param {Visitor} user @param {{name: string}} remedy */
+const seesRunWith = (user, { name }) =>
+  user.until(`the run with ${name}`, async () => (await user.text("#run-name")).toLowerCase() === "with " + name.toLowerCase());
+
 /** Runs in the page: from now on no search gets an answer, so only the user can end it. */
 function withholdSearches() {
   const { postMessage } = Worker.prototype;
+  window.searching = new Set();
   Worker.prototype.postMessage = function (message, ...rest) {
     if (!["explain", "run"].includes(message.do)) return postMessage.call(this, message, ...rest);
-    window.searching = (window.searching ?? 0) + 1;
-    this.terminate = () => --window.searching;
+    window.searching.add(this);
+    this.terminate = () => window.searching.delete(this);
   };
 }
 
@@ -51,10 +56,10 @@ function withholdSearches() {
 async function startAndStop(user, label) {
   await user.page.evaluate(withholdSearches);
   await user.press(label);
-  await user.until("a search", () => user.page.evaluate(() => window.searching));
+  await user.until("a search", () => user.page.evaluate(() => window.searching.size));
   await user.press("Stop");
   await user.sees("#analyse-foot", /stopped early/);
-  await user.until("the end of its Workers", () => user.page.evaluate(() => !window.searching));
+  await user.until("the end of its Workers", () => user.page.evaluate(() => !window.searching.size));
 }
 
 test("the cards agree with orrery explain, and apply, undo and compare a remedy", async t => {
@@ -82,7 +87,7 @@ test("the cards agree with orrery explain, and apply, undo and compare a remedy"
   const repaired = await user.ran(harmed);
   assert.equal(repaired, nativeRun(SLOWED, ...optionsOf(remedies[0].overrides)).fingerprint);
   await user.sees("#headline", /instead of/);
-  await user.sees("#run-name", new RegExp(`^With ${remedies[0].name}$`, "i"));
+  await seesRunWith(user, remedies[0]);
   await user.sees(SETTLED, /Undo/);
   await user.page.keyboard.press("Enter");
   assert.equal(await user.ran(repaired), harmed);
@@ -105,7 +110,7 @@ test("a second remedy replaces the first, and a changed run has no cards until i
   await user.press("Apply instead");
   const second = await user.ran(first);
   assert.equal(second, nativeRun(SLOWED, ...optionsOf(remedies[1].overrides)).fingerprint);
-  await user.sees("#run-name", new RegExp(`^With ${remedies[1].name}$`, "i"));
+  await seesRunWith(user, remedies[1]);
 
   await user.chooseRun("Original");
   assert.equal(await user.ran(second), harmed);
@@ -125,7 +130,7 @@ test("a cell of the map opens its run, where no remedy can be applied, and Back 
   await user.page.click('[data-id="cell/0/0/0"]');
   const cell = await user.ran(harmed);
   assert.equal(cell, nativeRun(SLOWED, ...optionsOf(overrides)).fingerprint);
-  await user.sees("#run-name", /^At \d+\/s/);
+  await user.sees("#run-name", /^At [\d.]+\/s, no fault$/);
   await user.page.waitForSelector('[data-id="cell/0/0/0"][aria-current]');
   await user.page.click("[data-id^=edit]");
   await user.sees("#notice", /Back returns to your scenario/);

@@ -31,7 +31,8 @@ function clippedWords() {
   const isCut = (rect, holder) => [["overflowX", "left", "right"], ["overflowY", "top", "bottom"]].some(([axis, low, high]) => {
     for (let box = holder; box !== document.body; box = box.parentElement) {
       const overflow = getComputedStyle(box)[axis], edges = box.getBoundingClientRect();
-      if (["auto", "scroll"].includes(overflow)) return false;
+      // The texts around the scene scroll only as a last resort.
+      if (["auto", "scroll"].includes(overflow) && !box.matches("#headline, #sentence p")) return false;
       const isOutside = rect[low] < edges[low] - 3 || rect[high] > edges[high] + 3;
       if (isOutside && (overflow !== "visible" || box.matches("button"))) return true;
     }
@@ -53,9 +54,10 @@ function clippedWords() {
 
 /** Checks the present screen at each size, against the first screen that it was given. */
 class LayoutCheck {
-  /** @param {Visitor} user */
-  constructor(user) {
+  /** @param {Visitor} user @param {string} query selects the controls that must keep their places */
+  constructor(user, query = FIXED) {
     this.user = user;
+    this.query = query;
     this.places = new Map();
   }
 
@@ -65,7 +67,7 @@ class LayoutCheck {
     for (const [width, height] of SIZES) {
       await page.setViewport({ width, height });
       await page.evaluate(async () => { for (let frame = 0; frame < 2; ++frame) await new Promise(requestAnimationFrame); });
-      const places = await page.evaluate(placesOf, FIXED), where = `${screen} at ${width} pixels`;
+      const places = await page.evaluate(placesOf, this.query), where = `${screen} at ${width} pixels`;
       if (!this.places.has(width)) this.places.set(width, places);
       assert.equal(places.length, this.places.get(SIZES[0][0]).length, where);
       assert.deepEqual(places, this.places.get(width), where);
@@ -123,7 +125,7 @@ test("no word is clipped on the start screen, in a challenge or in an exercise",
   const user = await visit(t, "");
   for (const [fragment, selector, ...panels] of [["", ".pattern"], ["shelf=library", "#shelf-title"], ["shelf=sharding", ".lesson"],
     ["exercise=circuit-breaker", "#code"], ["challenge=lunch-rush", "#headline", "YAML", "Analyse", "Details"]]) {
-    const layout = new LayoutCheck(user);
+    const layout = new LayoutCheck(user, "#bar :is(a, button), #design-check, #work-check");
     await user.page.evaluate(hash => void (location.hash = hash), fragment);
     await user.sees(selector, /\w/);
     await layout.atEachSize(fragment);

@@ -181,6 +181,16 @@ test("the load slider reruns until something breaks, one Undo reverts it, and Co
   assert.equal(await user.ran(heavy), usual);
 });
 
+test("Settings leads to the settings of a part, and Done returns", async t => {
+  const user = await visit(t, linkTo(SERVICE)), usual = await user.ran();
+  for (const label of ["Settings", "users calls web"]) await user.press(label);
+  await user.page.waitForSelector("[name=timeout]", { visible: true });
+  await user.enter("[name=timeout]", "20ms");
+  assert.equal(await user.ran(usual), fingerprintOf(SERVICE.replace("100ms", "20ms")));
+  await user.press("Done");
+  await user.sees("#settings-tab", /Load[^]*Seed/);
+});
+
 test("Why shows the causes of a node's state, and a panel follows the run", async t => {
   const user = await visit(t, "#scenario=leader-election/first-election&at=500000000");
   await user.pressInScene(/^leader/);

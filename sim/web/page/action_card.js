@@ -12,7 +12,9 @@ import { stage } from "./stage.js";
 
 const COMMON_FAULTS = 4;
 const card = dialogOf("card");
-let anchor = { x: 0, y: 0 }, chosenDuration = "";
+/** @type {{x: number, y: number, isAbove?: boolean}} the card is centred on x, and lies below or above y */
+let anchor = { x: 0, y: 0 };
+let chosenDuration = "";
 
 /** @param {string} title @param {HTMLElement[]} items */
 const folded = (title, items) => items.length ? make("details", "", make("summary", "", title), make("div", "choices", ...items)) : "";
@@ -84,10 +86,10 @@ async function openCard(subject) {
   else card.showModal();
 }
 
-/** For the keyboard: the card of the selected node, where any other can be chosen. */
+/** For the keyboard and Add a fault: the card of the selected node, where any other can be chosen. */
 export function openCardAtSelection() {
-  const { x, y, width } = element("scene-box").getBoundingClientRect();
-  anchor = { x: x + width / 2, y };
+  const { x, y, width } = element("inject").getBoundingClientRect();
+  anchor = { x: x + width / 2, y, isAbove: true };
   return view.run && openCard({ node: Math.max(0, view.selected) });
 }
 
@@ -103,5 +105,5 @@ addEventListener("ran", () => card.close());
 card.addEventListener("click", ({ target }) => target === card && card.close());
 new ResizeObserver(() => Object.assign(card.style, {
   left: clamp(anchor.x - card.offsetWidth / 2, 8, innerWidth - card.offsetWidth - 8) + "px",
-  top: clamp(anchor.y + 24, 8, innerHeight - card.offsetHeight - 8) + "px",
+  top: clamp(anchor.isAbove ? anchor.y - card.offsetHeight - 4 : anchor.y + 24, 8, innerHeight - card.offsetHeight - 8) + "px",
 })).observe(card);

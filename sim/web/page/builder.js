@@ -2,7 +2,7 @@
 import { currentDiagram } from "../../export/player/run_scene.js";
 import { element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
-import { button, complain, showTab } from "./controls.js";
+import { button, complain, shownTab, showTab } from "./controls.js";
 import { replaceText } from "./editor.js";
 import { deskEngine } from "./engine.js";
 import { sayInPalette, showPalette } from "./palette.js";
@@ -24,7 +24,7 @@ const HEADINGS = { group: "Groups", link: "Connections", fault: "Faults", expect
 const tab = element("build-tab"), palette = element("build-palette");
 /** @type {Part[]} */
 let parts = [];
-/** @type {{id: string, form: HTMLElement} | undefined} The part whose settings are shown. */
+/** @type {{id: string, form: HTMLElement, origin?: string} | undefined} The part whose settings are shown, and the tab that led to it. */
 let opened;
 /** @type {HTMLElement[]} */
 let marks = [];
@@ -151,17 +151,18 @@ async function refresh() {
 }
 
 /** @param {string} id empty for the palette */
-async function openPart(id) {
+async function openPart(id, origin = opened?.origin) {
   if (id) cancelPlacing();
   if (id === (opened?.id ?? "")) return;
-  opened = id ? { id, form: make("div", "") } : undefined;
+  opened = id ? { id, form: make("div", ""), origin } : undefined;
   await refresh();
 }
 
-/** @param {string} id of a part, whose settings the tab opens with */
+/** @param {string} id of a part. Closing its settings returns to the tab that is open now. */
 export function showPartSettings(id) {
+  const origin = shownTab();
   showTab("build-tab");
-  return openPart(id);
+  return openPart(id, origin);
 }
 
 /** @param {Part[]} all @param {(id: string) => unknown} choose @returns {HTMLElement[]} the terms and descriptions of a list */
@@ -171,9 +172,10 @@ export const partButtons = (all, choose) => Object.entries(HEADINGS).flatMap(([t
 });
 
 async function closePart() {
-  const id = opened?.id;
+  const id = opened?.id, origin = opened?.origin;
   await openPart("");
-  Array.from(element("build-parts").querySelectorAll("button")).find(({ name }) => name === id)?.focus({ preventScroll: true });
+  if (origin) showTab(origin);
+  Array.from(element(origin ?? "build-parts").querySelectorAll("button")).find(({ name }) => name === id)?.focus({ preventScroll: true });
   tab.scrollTop = 0;
 }
 
