@@ -89,6 +89,14 @@ test("the first picture needs two files of at most 5 MB together", async t => {
   assert.ok(gzipSync(sent.get("index.html")).length + sent.get("engine.bin").length <= 5e6);
 });
 
+test("Help saves the licences, from a site and from the single file", async t => {
+  for (const address of ["#", offlinePage]) {
+    const user = await visit(t, address);
+    await user.press("Help");
+    assert.match(await user.download("licences.txt", "Download the licences"), /SimGrid[^]*GNU LESSER[^]*codemirror/);
+  }
+});
+
 test("the start screen leads to every shipped scenario and the lessons, and searches", async t => {
   const user = await visit(t, "#"), links = key => user.page.$$eval(`#shelf a[href^="#${key}"]`, all => all.map(one => one.hash)), found = [];
   assert.match(await user.text("#shelf > a:nth-child(-n+8)"), /^(?:[^▶]+▶\S* Watch\s*){8}$/);

@@ -45,13 +45,13 @@ async function build() {
   // The page decompresses the module itself, so the server needs no configuration. zlib's result is 5% larger.
   const engine = execFileSync("libdeflate-gzip", ["-12", "-c", join(moduleFolder, "orrery.wasm")], { maxBuffer: Infinity });
   const common = { data, script, style: fonts() + style, hash: "sha256-" + digest(script, "base64"),
-    licences: JSON.stringify(licences).replace(/</g, "\\u003c"),
     player: markup.slice(markup.indexOf("<header>"), markup.indexOf("<!--DATA-->")),
     worker: load("esbuild").transformSync(read(moduleFolder, "orrery.js"), { minify: true }).code + bundle("worker.js") };
   const pageWith = (/** @type {Record<string, string>} */ parts) => read(here, "live.html").replace(/@(\w+)@/g, (_, name) => parts[name]);
   mkdirSync(out, { recursive: true });
-  writeFileSync(join(out, "index.html"), pageWith({ ...common, href: "engine.bin?" + digest(engine, "hex").slice(0, 12), engine: "" }));
-  writeFileSync(join(out, "orrery.html"), pageWith({ ...common, href: "", engine: engine.toString("base64") }));
+  writeFileSync(join(out, "index.html"), pageWith({ ...common, href: "engine.bin?" + digest(engine, "hex").slice(0, 12), engine: "", licences: "" }));
+  writeFileSync(join(out, "orrery.html"), pageWith({ ...common, href: "", engine: engine.toString("base64"),
+    licences: JSON.stringify(licences).replace(/</g, "\\u003c") }));
   writeFileSync(join(out, "engine.bin"), engine);
   writeFileSync(join(out, "licences.txt"), licences);
 }

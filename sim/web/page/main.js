@@ -1,7 +1,7 @@
 // The live page: follows the address, and connects the commands.
 import { forgetColours } from "../../export/player/colours.js";
 import { followRepublishing } from "../../export/player/republished.js";
-import { element, setText } from "../../export/player/support.js";
+import { element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
 import { openCardAtSelection } from "./action_card.js";
 import "./analysis.js";
@@ -97,6 +97,13 @@ async function openFiles(files) {
   showFirstHarm();
 }
 
+// Only the single file contains the licences. A site has them beside the page, which keeps its first download small.
+function downloadLicences() {
+  const embedded = element("licences").textContent, name = "licences.txt";
+  if (embedded) download(name, JSON.parse(embedded));
+  else Object.assign(make("a", ""), { href: name, download: name }).click();
+}
+
 /** @type {Record<string, () => unknown>} */
 const ACTIONS = {
   "new": () => { openNew("my-system.yaml", gallery.template); showTab("build-tab"); },
@@ -116,7 +123,7 @@ const ACTIONS = {
   "cancel": () => stopRun("The run was cancelled."),
   "again": rerun,
   "show-help": () => dialogOf("help").showModal(),
-  "get-licences": () => download("licences.txt", JSON.parse(element("licences").textContent ?? "")),
+  "get-licences": downloadLicences,
   "dismiss": () => notify(""),
 };
 
