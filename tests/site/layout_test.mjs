@@ -52,6 +52,19 @@ function clippedWords() {
   return clipped;
 }
 
+/** Runs in the page. @returns {string[]} the choices that are wider than their closed drop-down lists */
+function clippedChoices() {
+  return [...document.querySelectorAll("select")].filter(list => list.checkVisibility()).flatMap(list => {
+    const text = list.selectedOptions[0]?.text, probe = list.cloneNode();
+    probe.add(new Option(text));
+    probe.style.cssText = "position: fixed; width: auto; max-width: none";
+    list.after(probe);
+    const isClipped = probe.offsetWidth > list.offsetWidth + 1;
+    probe.remove();
+    return isClipped ? text : [];
+  });
+}
+
 /** Checks the present screen at each size, against the first screen that it was given. */
 class LayoutCheck {
   /** @param {Visitor} user @param {string} query selects the controls that must keep their places */
@@ -71,7 +84,7 @@ class LayoutCheck {
       if (!this.places.has(width)) this.places.set(width, places);
       assert.equal(places.length, this.places.get(SIZES[0][0]).length, where);
       assert.deepEqual(places, this.places.get(width), where);
-      assert.deepEqual(await page.evaluate(clippedWords), [], where);
+      assert.deepEqual([...await page.evaluate(clippedWords), ...await page.evaluate(clippedChoices)], [], where);
     }
   }
 }
@@ -133,5 +146,18 @@ test("no word is clipped on the start screen, in a challenge or in an exercise",
       await user.press(label);
       await layout.atEachSize(`${label} in ${fragment}`);
     }
+  }
+});
+
+test("no word is clipped in the palette of any challenge", async t => {
+  const user = await visit(t, "#shelf=challenges");
+  await user.page.setViewport({ width: 1024, height: 768 });
+  await user.sees("#shelf", /Challenge/);
+  for (const fragment of await user.page.$$eval("#shelf a", all => all.map(link => link.hash))) {
+    await user.page.evaluate(hash => void (location.hash = hash), fragment);
+    await user.sees("#design-palette", /\w/);
+    assert.deepEqual(await user.page.evaluate(clippedWords), [], fragment);
+    await user.press("‹ Back");
+    await user.sees("#shelf", /Challenge/);
   }
 });

@@ -139,6 +139,9 @@ variants:
 
   const operator = await visit(t, `#scenario=${name}&at=1000000000`), before = await operator.ran();
   await operator.page.keyboard.press("x");
+  await operator.sees("#card", /Crash/);
+  assert.equal(await operator.page.$eval("#card select", choice => choice.value), "database-1");
+  await operator.page.select("#card select", "caller-1");
   await operator.press("Force");
   assert.equal(await operator.ran(before), fingerprintOf(await operator.scenarioText()));
 });

@@ -86,11 +86,13 @@ async function openCard(subject) {
   else card.showModal();
 }
 
-/** For the keyboard and Add a fault: the card of the selected node, where any other can be chosen. */
+/** For the keyboard and Add a fault: the card of the selected node, or else of a server. Any other can be chosen there. */
 export function openCardAtSelection() {
   const { x, y, width } = element("inject").getBoundingClientRect();
   anchor = { x: x + width / 2, y, isAbove: true };
-  return view.run && openCard({ node: Math.max(0, view.selected) });
+  if (!view.run) return undefined;
+  const server = view.run.nodes.findIndex(({ kind }) => !/client$|^publisher$/.test(kind));
+  return openCard({ node: view.selected >= 0 ? view.selected : Math.max(0, server) });
 }
 
 runSource.pick = ({ subject, node, event }, { clientX, clientY, target }) => {

@@ -158,4 +158,6 @@ export function closeStage() {
   cancelPlacing();
   Object.assign(view, { run: undefined, events: undefined, now: 0, diagram: "", panel: "", hasDetails: false, isCovered: true });
   element("request").hidden = element("drawer").hidden = true;
+  element("more").setAttribute("aria-expanded", "false");
+  document.body.classList.remove("detailed");
 }

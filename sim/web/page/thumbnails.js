@@ -19,8 +19,13 @@ export function canvasOf(picture, canvas = make("canvas", "")) {
 }
 
 export function paintPictures() {
-  for (const [canvas, picture] of pictures) if (canvas.offsetParent) paintDiagram(canvas, picture, 1);
+  for (const [canvas, picture] of pictures) {
+    const card = canvas.offsetParent;
+    if (card) paintDiagram(canvas, picture, card.matches(".pattern") ? Math.min(1, card.clientWidth / picture.width) : 1);
+  }
 }
+
+addEventListener("resize", paintPictures);
 
 /** @param {string} scenario @param {Engine} engine @param {HTMLCanvasElement} canvas */
 async function draw(scenario, engine, canvas) {
