@@ -36,9 +36,7 @@ Json batch_json(const scene::RecordedBatch& batch, page::ShapeTable& shapes) {
 }  // namespace
 
 Json on_gallery(const Json& request) {
-  Json gallery{{"template", gui::kEmptySystem},
-               {"version", program_version()},
-               {"mostBytes", kTextFileBytesMost}};
+  Json gallery{{"template", gui::kEmptySystem}, {"version", program_version()}, {"mostBytes", kTextFileBytesMost}};
   for (const reference::Entry* entry : reference::scenarios_in_teaching_order())
     gallery["scenarios"].push_back({{"name", entry->name}, {"title", entry->summary}, {"question", entry->question}});
   for (const reference::Shelf& shelf : reference::shelves())
