@@ -31,7 +31,7 @@ test("a late crash of the leader is followed by an election", async t => {
 test("adding the spare shard moves chunks, and misses no check", async t => {
   const [user, first] = await visit(t, "sharding/first-rebalance", 13);
   await user.pressInScene(/^shard-4/);
-  await user.press("Add");
+  await user.press("Add shard-4");
   await user.ran(first);
   await seesAtEnd(user, /33% of chunks have to move/);
   await user.sees("#verdict.held", /No request failed/);
