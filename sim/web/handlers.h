@@ -85,6 +85,7 @@ Json on_grade_design(const Json& request);
 // trace_import.cpp
 Json on_is_traces(const Json& request);
 Json on_import_traces(const Json& request);
+Json on_import_screen(const Json& request);
 
 // follow.cpp
 Json on_follow(const Json& request);

@@ -125,7 +125,7 @@ Json on_verdict(const Json& request) {
   return {{"sentence", sentence},
           {"checks", std::move(checks)},
           {"consequence", consequence},
-          {"hasHarm", badge.light != Light::green || std::ranges::any_of(results[0].findings, is_notable)},
+          {"hasHarm", has_harm(scenario, results[0])},
           {"hasRequests", gui::requestNear(shown_run().file, RecordId{1}, std::nullopt).has_value()},
           {"badge", {{"light", static_cast<int>(badge.light)}, {"text", badge.text}, {"note", badge.note}}},
           {"data", load_text(own, {}) + data_text(own, DataDetail::brief, {}) + unmodelled_text(own, {})}};

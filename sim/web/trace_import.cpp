@@ -1,4 +1,5 @@
 // `orrery import` for the page.
+#include "screens/trace_import.h"
 #include "commands/common/file_kind.h"
 #include "import/import.h"
 #include "web/handlers.h"
@@ -12,6 +13,24 @@ Json on_import_traces(const Json& request) {
     report_progress({{"text", now.text}, {"share", now.share}});
   };
   return import_json(required(tracing::import_traces(request.at("paths"), on_progress)));
+}
+
+// The presenter's state is in this instance. Another one runs each import.
+Json on_import_screen(const Json& request) {
+  using Wish = screens::TraceImport::Wish;
+  static screens::TraceImport screen(false);
+  if (request.contains("start")) screen.on_start();
+  if (request.contains("progress")) screen.on_progress(request["progress"]);
+  if (request.contains("report")) screen.on_report(request["report"]);
+  if (request.contains("failure")) screen.on_error(request["failure"]);
+  if (request.contains("cancel")) screen.on_cancel();
+  const std::optional<Wish> wish = screen.act(request.value("act", ""));
+  Json answer{{"view", screens::to_json(screen.view())},
+              {"wish", wish == Wish::choose_files ? "chooseFiles"
+                       : wish == Wish::close      ? "close"
+                                                  : ""}};
+  if (wish == Wish::open_draft) answer["draft"] = {{"name", screen.file_name()}, {"text", screen.scenario()}};
+  return answer;
 }
 
 }  // namespace orrery::web

@@ -29,8 +29,9 @@ test("traces give the command's report and draft, and the page sends nothing", a
   // The page's policy blocks every other server, which would show in `errors`.
   sent.clear();
   await user.openFile("hotrod.json.gz", HOTROD, "#import-files");
-  await user.sees("#import-report", /mysql serves 1 request at a time/);
-  assert.deepEqual(await user.page.$$eval("#import td", all => all.map(one => one.textContent)), expected.operations.flatMap(one => one.cells));
+  await user.sees("#import-body", /mysql serves 1 request at a time/);
+  assert.deepEqual(await user.page.$$eval("#import [role=cell]", all => all.map(one => one.textContent)),
+    [...expected.columns, ...expected.operations.flatMap(one => one.cells)]);
   assert.deepEqual(await user.seriousFindings(), []);
   await user.press("Open the draft");
   assert.equal(await user.ran(), nativeRun(expected.scenario).fingerprint);
@@ -42,18 +43,21 @@ test("traces give the command's report and draft, and the page sends nothing", a
 test("several dropped files are joined, a bad one is explained, and an import can be cancelled", async () => {
   const user = await Visitor.open(await browser, (await serve()).address);
   await drop(user, [["traces.json", zipkin("a", "shop", "<b>buy")], ["traces.json", zipkin("b", "mail", "send")]]);
-  await user.sees("#import-report", /mail: send[^]*shop: <b>buy/);
+  await user.sees("#import-body", /mail: send[^]*shop: <b>buy/);
   await drop(user, [["bad.json", '{"resourceSpans": [oops]}']]);
-  await user.sees("#import-error", /^bad.json:1:/);
-  assert.equal(await user.text("#import-open"), "");
+  await user.sees("#import-body", /^✗ bad.json:1:/);
+  assert.equal(await user.page.$eval("#import [data-id=open]", one => one.getAttribute("aria-disabled")), "true");
 
   // The Worker never gets this request, so the import cannot end by itself.
   await user.page.evaluate(() => {
-    Worker.prototype.postMessage = function (message) {
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (message, ...rest) {
       if (message.do === "importTraces") this.terminate = () => window.wasEnded = true;
+      else post.call(this, message, ...rest);
     };
   });
   await drop(user, [["traces.json", zipkin("a", "shop", "buy")]]);
+  await user.sees("#import-foot", /Cancel/);
   await user.press("Cancel");
   await user.until("the Worker's end", () => user.page.evaluate(() => window.wasEnded));
   assert.equal(await user.text("#import"), "");

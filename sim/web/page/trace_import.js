@@ -1,10 +1,10 @@
 // Drafts a scenario from trace files. A Worker reads them, so they stay on this computer.
-import { element, make, setText } from "../../export/player/support.js";
-import { dialogOf, inputOf, messageOf, notify } from "./controls.js";
+// The presenter, screens::TraceImport, is in the desk engine.
+import { element } from "../../export/player/support.js";
+import { complain, dialogOf, inputOf, messageOf, notify } from "./controls.js";
 import { deskEngine, withEngine } from "./engine.js";
+import { PartView } from "./part_view.js";
 import { openNew } from "./session.js";
-
-/** @typedef {import("./types.js").ImportReport} Report */
 
 const SNIFFED_BYTES = 65536;
 let work = new AbortController();
@@ -18,58 +18,49 @@ export async function hasTraces(files) {
   return false;
 }
 
-/** @param {"start" | "running" | "complete"} state */
-function showState(state, status = "", error = "") {
-  element("import").dataset.state = state;
-  setText(element("import-status"), status);
-  setText(element("import-error"), error);
-  setText(element("import-close"), state === "running" ? "Cancel" : "Close");
+const act = (/** @type {string} */ id) => void tell({ act: id });
+const body = new PartView(element("import-body"), act), foot = new PartView(element("import-foot"), act);
+
+/** @param {object} event as on_import_screen() reads it */
+async function tell(event) {
+  const answer = await deskEngine().ask("importScreen", { ...event }).catch(complain);
+  if (!answer) return;
+  body.draw(answer.view.body);
+  foot.draw(answer.view.foot);
+  if (answer.wish === "chooseFiles") element("import-files").click();
+  if (answer.wish === "close" || answer.draft) dialogOf("import").close();
+  if (answer.draft) {
+    notify("");
+    openNew(answer.draft.name, answer.draft.text);
+  }
 }
 
-/** @param {Report} report */
-function showReport(report) {
-  const row = (/** @type {"th" | "td"} */ tag, /** @type {string[]} */ cells, style = "") =>
-    make("tr", style, ...cells.map(cell => make(tag, "", cell)));
-  element("import-report").replaceChildren(
-    make("p", "", make("b", "", report.fit), make("br", ""), report.summary),
-    make("dl", "", ...report.notes.flatMap(({ heading, items }) =>
-      [make("dt", "", heading), make("dd", "", ...items.map(item => make("div", "", item)))])),
-    make("p", "quiet", report.legend),
-    make("table", "figures", row("th", report.columns),
-      ...report.operations.map(({ cells, verdict }) => row("td", cells, verdict === "differs" ? "failing" : ""))));
-  showState("complete", "Next, check the lines marked “assumed” under Edit, and try Weak points under Analyse.", report.run_error);
-  element("import-open").onclick = () => {
-    notify("");
-    openNew(report.file_name, report.scenario);
-  };
-  element("import-open").focus();
+/** @param {object} event that changes the next step, which then gets the focus */
+async function present(event) {
+  if (!dialogOf("import").open) dialogOf("import").showModal();
+  await tell(event);
+  element("import-foot").querySelector("button.strong")?.closest("button")?.focus();
 }
 
 /** Shows the latest report, or else what an import does. */
-export function showImport() {
-  if (!dialogOf("import").open) dialogOf("import").showModal();
-}
+export const showImport = () => present({});
 
 /** @param {File[]} files */
 export async function importTraces(files) {
   if (!files.length) return;
   work.abort();
-  const mine = work = new AbortController();
-  element("import-progress").removeAttribute("value");
-  showState("running", "Reading");
-  showImport();
-  try {
-    showReport(await withEngine(mine.signal, engine => engine.ask("importTraces", { files }, ({ text, share }) => {
-      setText(element("import-status"), text);
-      element("import-progress").setAttribute("value", String(share));
-    })));
-  } catch (error) {
-    if (mine === work) showState("start", "", messageOf(error));
-  }
+  const { signal } = work = new AbortController();
+  present({ start: true });
+  const result = await withEngine(signal, engine => engine.ask("importTraces", { files }, progress => void tell({ progress })))
+    .then(report => ({ report }), error => ({ failure: messageOf(error) }));
+  if (!signal.aborted) await present(result);
 }
 
-element("import").addEventListener("close", () => dialogOf("import").open || work.abort());
-element("import-choose").onclick = () => element("import-files").click();
+element("import").addEventListener("close", () => {
+  if (dialogOf("import").open) return;
+  work.abort();
+  tell({ cancel: true });
+});
 element("import-files").onchange = () => {
   const input = inputOf("import-files");
   importTraces(Array.from(input.files ?? [])).finally(() => input.value = "");

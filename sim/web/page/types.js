@@ -9,8 +9,6 @@
  * @typedef {{scenario: string, variant: string, text?: string, seed?: string, overrides?: Override[], challenge?: string,
  *   stage?: string}} Order with a `challenge`, the text is a design, which runs in that `stage`
  * @typedef {{path: string, value: string}} Override
- * @typedef {{summary: string, fit: string, legend: string, columns: string[], operations: {cells: string[], verdict: string}[],
- *   notes: {heading: string, items: string[]}[], run_error?: string, file_name: string, scenario: string}} ImportReport
  */
 
 /**
@@ -128,7 +126,8 @@
  * @property {object} shrink likewise
  * @property {object} weakPoints likewise
  * @property {{isTraces: boolean}} isTraces
- * @property {ImportReport} importTraces
+ * @property {object} importTraces only a presenter reads it
+ * @property {{view: Record<"body" | "foot", ViewPart[]>, wish: string, draft?: {name: string, text: string}}} importScreen
  * @property {import("../../export/player/events.js").Events & {precedent: object}} open without its methods
  * @property {Frame} frame
  * @property {{}} rival
