@@ -166,8 +166,9 @@ Parts Batch::body() {
   const std::size_t done = results_.size() + errors_.size();
   Parts parts = introduction();
   parts.push_back({.type = Part::Type::lead,
-                   .text = fmt::format("Held at {} of {} seeds{}", seeds_held(), done,
-                                       state() == State::complete ? damage_ : " so far")});
+                   .text = done == 0 ? "No seed has ended yet"
+                                     : fmt::format("Held at {} of {} seeds{}", seeds_held(), done,
+                                                   state() == State::complete ? damage_ : " so far")});
   parts.push_back(group(Part::Type::map, {}, "Seeds", "seeds"));
   for (std::uint64_t first = 1; first <= kBatchSeeds; first += kSeedsInRow) {
     Part& row = parts.back().parts.emplace_back(group(Part::Type::row, {}, std::to_string(first)));

@@ -187,7 +187,7 @@ TEST_CASE("a challenge names a forbidden change, never runs it, and saves and op
   code->insertPlainText("1ms");
   const QString typed = code->toPlainText(), file = one.folder.filePath("design.yaml");
   one.room().saveDesign(file);
-  CHECK(one.shows(QString("Text, line %1:").arg(code->textCursor().blockNumber() + 1)));
+  CHECK(one.shows(QString("YAML, line %1:").arg(code->textCursor().blockNumber() + 1)));
   CHECK(one.room().viewer().order() == before);
   one.click("Start again");
   one.window.open(file);

@@ -86,7 +86,7 @@ void ChallengeRoom::makeActions() {
   explain_ = add(tr("Analyse"), tr("Show the causes of what went wrong in this stage"),
                  {Qt::SHIFT | Qt::Key_A, Qt::SHIFT | Qt::Key_E}, [this] { toggle(Drawer::causes); });
   // The window has this key, and calls toggleText().
-  text_ = add(tr("Text"), tr("Show or hide the design's YAML (Ctrl+E)"), {}, [this] { toggleText(); });
+  text_ = add(tr("YAML"), tr("Show or hide the design's YAML (Ctrl+E)"), {}, [this] { toggleText(); });
   for (QAction* action : {explain_, text_}) action->setCheckable(true);
   add(tr("Open…"), tr("Replace your design by a saved one; Undo brings yours back"), {}, [this] {
     const QString path = QFileDialog::getOpenFileName(this, tr("Open a design"), file_, designFilter());

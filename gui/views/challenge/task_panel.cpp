@@ -189,7 +189,7 @@ void TaskPanel::showBudget() {
           .arg(Look::instance().hairline().name(), colourOf({isOver ? Ink::refusing : Ink::serving}).name()));
   // The text shows all of them.
   const challenge::Problem first = design.problems.empty() ? challenge::Problem() : design.problems.front();
-  setLabelText(*problems_, (first.line > 0 ? tr("Text, line %1: ").arg(first.line) : QString()) + qt(first.text),
+  setLabelText(*problems_, (first.line > 0 ? tr("YAML, line %1: ").arg(first.line) : QString()) + qt(first.text),
                Ink::refusing);
 }
 
