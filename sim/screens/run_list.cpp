@@ -43,6 +43,13 @@ std::vector<std::string> added_fault_phrases(const Scenario& before, const Scena
   return phrases;
 }
 
+// A line of changesInWords(), as it follows "with".
+std::string change_phrase(const std::string& line) {
+  constexpr std::string_view kRemoved = "Removed: ";
+  return line.starts_with(kRemoved) ? fmt::format("the {} removed", line.substr(kRemoved.size()))
+                                    : scene::phrase::uncapitalised(line);
+}
+
 std::string both(const std::string& first, const std::string& second) {
   return first.empty() || second.empty() ? first + second : first + " and " + second;
 }
@@ -65,7 +72,7 @@ std::string changes_phrase(const Scenario& before, const Scenario& after) {
   // A fault near the end of a run lengthens it.
   if (faults > 0) std::erase_if(lines, [](const std::string& line) { return line.starts_with(gui::kRunLengthWords); });
   if (lines.size() == 1 && lines.front().size() <= kChangeLettersMax)
-    phrases.push_back(scene::phrase::uncapitalised(lines.front()));
+    phrases.push_back(change_phrase(lines.front()));
   else if (!lines.empty())
     phrases.push_back(counted_noun(lines.size(), phrases.empty() ? "change" : "other change"));
   if (before.seed != after.seed) phrases.push_back(fmt::format("seed {}", after.seed));

@@ -163,7 +163,8 @@ Json on_open(const Json& request) {
   add_claim(stage().claims, shown_run().file, request);
   page::Source& source = shown_run().source;
   // The beginning of a run gets the time axis of the whole one, which is about to replace it.
-  if (request.value("isBeginning", false) && source.scenario) source.end = Instant::at(source.scenario->run_for);
+  source.is_part_of_long_run = request.value("isBeginning", false);
+  if (source.is_part_of_long_run && source.scenario) source.end = Instant::at(source.scenario->run_for);
   page::Json run = page::story_json(source, {&source, 1});
   if (source.end > shown_run().file.reached()) run["reached"] = shown_run().file.reached().nanoseconds();
   run["pace"] = page::Pace(source).json();

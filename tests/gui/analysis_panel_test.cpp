@@ -85,12 +85,12 @@ TEST_CASE("a remedy is one step of the history, and is applied only to the text 
   SlowedDraft one(kOneWorker + "# mine\nvariants:\n  - { id: a, set: { system.web.workers: 1 } }\n  - { id: b }\n");
   const std::string before = one.text(), harmed = one.fingerprint();
   one.analyse("remedies");
-  const std::string remedy = one.cards().at(0)->accessibleName().toLower().toStdString();
+  const QString remedy = one.cards().at(0)->accessibleName();
   const QString apply = one.button("Apply").objectName();
   one.reruns([&] { one.click("Apply"); });
   CHECK_THAT(one.text(), Catch::Contains("# mine") && Catch::Contains("slow: web"));
   CHECK_THAT(one.headline(), Catch::Contains("no request failed, instead of"));
-  CHECK_THAT(one.runName(), Catch::Contains(remedy, Catch::CaseSensitive::No));
+  CHECK(QString::fromStdString(one.runName()).contains(remedy, Qt::CaseInsensitive));
   one.reruns([&] { one.window.desk().tools().undo->trigger(); });
   CHECK(one.text() == before);
   one.reruns([&] { one.window.desk().tools().redo->trigger(); });
@@ -128,7 +128,7 @@ TEST_CASE("a cell of a map opens its run, and Back returns to the map and the mo
   one.analyse("remedies");
   one.reruns([&] { one.click("cell/0/0/0"); });
   CHECK(one.fingerprint() != harmed);
-  CHECK_THAT(one.runName(), Catch::StartsWith("At "));
+  CHECK(one.runName().starts_with("At "));
   one.waitForPanel();
   CHECK_FALSE(one.button("Apply").isEnabled());
   CHECK_THAT(one.button("Apply").toolTip().toStdString(), Catch::Contains("Back returns to your scenario"));
@@ -190,7 +190,7 @@ TEST_CASE("a found failure opens as a copy at its violation, with the causal cha
   one.analyse("random-faults");
   CHECK_THAT(labelsOf(one.panel()), Catch::Contains("the invariant “view matches source” is violated"));
   one.reruns([&] { one.click("Watch the failure"); });
-  CHECK_THAT(one.runName(), Catch::StartsWith("Found: "));
+  CHECK(one.runName().starts_with("Found: "));
 
   const RunSession& session = one.window.room()->session();
   const RunResult result = session.file().result().value_or(RunResult());

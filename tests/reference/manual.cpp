@@ -212,7 +212,7 @@ constexpr const char* kLookupHelp = R"(
 | `orrery list --search kafka` | Matching terms, scenarios, settings and so on |
 | `orrery list metrics --search lag` | All matches in one topic |
 
-Case, plurals and separators (space, hyphen, underscore, dot) are ignored. The gallery and F1 in the window use the same
+Case, plurals and separators (space, hyphen, underscore, dot) are ignored. The start screen and F1 in the window use the same
 search. An unknown name, or a search without matches, exits with code 2.
 )";
 

@@ -47,6 +47,11 @@ TEST_CASE_METHOD(ListedRuns, "a run is named by what sets it apart from the orig
   CHECK(add(with_count(kThreeServers, "5")) == "With server: count 3 → 5");
 }
 
+TEST_CASE_METHOD(ListedRuns, "a run without one of the original's faults says so") {
+  add(kThreeServers + kFirstCrash);
+  CHECK(add(kThreeServers) == "With the crash of server-1 at 1 s removed");
+}
+
 TEST_CASE_METHOD(ListedRuns, "Undo and a comment add no entry") {
   add(kThreeServers);
   add(kThreeServers + kFirstCrash);

@@ -367,6 +367,22 @@ for (const [theme, device] of [["light", {}], ["dark", { width: 390, height: 844
   });
 }
 
+test("a repaired system keeps the measure of its harm", async t => {
+  const system = "orrery: 1\nrun_for: 20s\nsystem: { users: { kind: client, arrivals: constant rate=20/s, calls: { api: { timeout: 1s } } }, "
+    + "api: { kind: service, publishes_to: queue }, queue: { kind: broker, initial_delay: 0ms }, "
+    + "worker: { kind: consumer, subscribes_to: queue, start_from: earliest } }\ntitle: A queue\n";
+  const user = await visit(t, linkTo(system + "faults: [{ at: 5s, pause: worker, for: 8s }]\n")), harmed = await user.ran();
+  await user.sees("#measure", /age of unfinished work/);
+  for (const label of ["Edit", "YAML"]) await user.press(label);
+  await user.page.focus("#editor .cm-content");
+  await user.withControl("End");
+  await user.page.keyboard.press("ArrowUp");
+  await user.page.keyboard.type("# ");
+  assert.equal(await user.ran(harmed), fingerprintOf(system));
+  await user.seek(0.9);
+  assert.match(await user.text("#measure"), /age of unfinished work/);
+});
+
 const LONG = SERVICE.replace("run_for: 2s", "run_for: 200s");
 
 test("after an action, a long run plays on before it is complete", async t => {

@@ -34,7 +34,7 @@ std::int64_t Source::position(RecordId event) const {
 
 bool Source::is_long() const {
   constexpr std::int64_t kLong = 50'000;
-  return count() > std::min(kLong, run.most_events);
+  return is_part_of_long_run || count() > std::min(kLong, run.most_events);
 }
 
 }  // namespace orrery::page

@@ -32,6 +32,7 @@ struct Source {
   gui::Marks marks;
   std::vector<run_file::Note> notes;
   Instant begin, end;
+  bool is_part_of_long_run = false;
 };
 
 }  // namespace orrery::page

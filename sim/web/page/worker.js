@@ -39,7 +39,7 @@ function answerTo({ file, wantsFile, ...request }) {
   if (answer.error) return { error: `${answer.error}\n${complaint}`.trim() };
   if (wantsFile) answer.file = instance.FS.readFile(request.trace);
   // Decoding a long run would block the page.
-  return request.do === "open" ? new Events(answer.run, answer.events) : answer;
+  return request.do === "open" ? Object.assign(new Events(answer.run, answer.events), { precedent: answer.precedent }) : answer;
 }
 
 /** @param {Blob} archive from build_pyodide.mjs */
