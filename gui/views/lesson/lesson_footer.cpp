@@ -58,11 +58,11 @@ void LessonFooter::arrange() {
   small.setPixelSize(std::max(10, height() * 2 / 7));
   setFont(small);
   const int unit = small.pixelSize(), top = height() / 6 + 1, high = height() - 2 * top + 1;
-  back_->setGeometry(2 * unit, top, 6 * unit, high);
+  back_->setGeometry(2 * unit, top, 8 * unit, high);
   next_->setGeometry(width() - 14 * unit, top, 12 * unit, high);
   explore_->setGeometry(next_->x() - 15 * unit / 2, top, 7 * unit, high);
   steps_->setGeometry(explore_->x() - 7 * unit, top, 13 * unit / 2, high);
-  bar_ = QRectF(10 * unit, height() * 0.45, steps_->x() - 10 * unit, height() * 0.12);
+  bar_ = QRectF(11 * unit, height() * 0.45, steps_->x() - 11 * unit, height() * 0.12);
   update();
 }
 
