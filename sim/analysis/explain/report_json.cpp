@@ -104,7 +104,7 @@ std::string report_json(const Report& report) {
                         {"amount", finding.amount},
                         {"text", one.text},
                         {"mechanism", finding.kind == Harm::missed_expectation ? "" : mechanism_text(finding)},
-                        {"follows", one.follows ? Json(*one.follows) : Json()},
+                        {"follows", one.follows ? Json(one.follows.value_or(0)) : Json()},
                         {"lines", rows}});
   }
   Json remedies = Json::array();
