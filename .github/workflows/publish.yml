@@ -1,4 +1,4 @@
-# Publishes the site on GitHub Pages, and for a tag attaches the packages to a release. See docs/project/site.md.
+# Publishes the site on GitHub Pages, and for a tag attaches the packages to a release. See docs/project/development.md.
 name: Publish
 on:
   push:

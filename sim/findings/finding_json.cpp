@@ -1,4 +1,4 @@
-// Findings in JSON. docs/reference/findings.md describes the keys.
+// Findings in JSON. docs/repair/findings.md describes the keys.
 #include <algorithm>
 #include <stdexcept>
 

@@ -1,4 +1,4 @@
-// Reads the tables and logs that values name. docs/reference/input-files.md lists the accepted forms.
+// Reads the tables and logs that values name. docs/model/traces.md lists the accepted forms.
 #pragma once
 
 #include <memory>

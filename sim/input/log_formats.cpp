@@ -1,4 +1,4 @@
-// The formats of servers and load generators. docs/reference/input-files.md describes them.
+// The formats of servers and load generators. docs/model/traces.md describes them.
 #include <algorithm>
 
 #include "input/locust_tables.h"

@@ -1,5 +1,5 @@
 // Tables as people and their tools save them: the one reader behind files of samples and of recorded arrivals.
-// docs/reference/input-files.md lists the accepted forms.
+// docs/model/traces.md lists the accepted forms.
 #pragma once
 
 #include <cstddef>

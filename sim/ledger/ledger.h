@@ -1,4 +1,4 @@
-// One account of every acknowledged write (docs/guide/data.md). An entry is a client's operation. It is owed to each
+// One account of every acknowledged write (docs/repair/data.md). An entry is a client's operation. It is owed to each
 // store that applies it or should have, and to each consumer downstream. Settled entries leave only counts. At the end,
 // the audit asks the nodes about the rest.
 #pragma once

@@ -6,7 +6,7 @@
         def on_request(self, request: Request) -> None:
             self.reply(request, value=42)
 
-Run it with `orrery run SCENARIO --node server=FILE.py`. See guide/programs.md in the manual.
+Run it with `orrery run SCENARIO --node server=FILE.py`. See model/own-nodes.md in the manual.
 """
 from __future__ import annotations
 

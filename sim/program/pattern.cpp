@@ -1,4 +1,4 @@
-// Nodes that users write, in a program of their own (docs/guide/programs.md).
+// Nodes that users write, in a program of their own (docs/model/own-nodes.md).
 #include <algorithm>
 
 #include <fmt/format.h>

@@ -1,5 +1,5 @@
 // A node whose handlers run in a user's program. It turns what happens to the node into lines of the protocol
-// (docs/reference/node-protocol.md), and checks and carries out the actions that come back.
+// (docs/model/own-nodes.md), and checks and carries out the actions that come back.
 #pragma once
 
 #include <cstddef>

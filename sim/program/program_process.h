@@ -1,4 +1,4 @@
-// One process of a user's program, and the exchange of lines with it (docs/reference/node-protocol.md).
+// One process of a user's program, and the exchange of lines with it (docs/model/own-nodes.md).
 #pragma once
 
 #include <sys/types.h>

@@ -1,4 +1,4 @@
-// What the ledger's report means for the verdict (docs/guide/data.md).
+// What the ledger's report means for the verdict (docs/repair/data.md).
 #pragma once
 
 #include <string_view>

@@ -78,7 +78,7 @@ Light light_of(Cost cost, double level, double accepted = 0);
 // That of its worst cost.
 Light light_of(const RunOutcome& outcome, double accepted = 0);
 
-// docs/guide/outcome.md describes the keys.
+// docs/repair/findings.md describes the keys.
 nlohmann::ordered_json to_json(const RunOutcome& outcome);
 std::string_view light_name(Light light);  // "amber"
 std::string_view cost_name(Cost cost);     // that of its enumerator

@@ -1,4 +1,4 @@
-# The WebAssembly module. docs/project/site.md describes this build.
+# The WebAssembly module. docs/project/development.md describes this build.
 enable_language(C)
 include(libraries.cmake)
 include(simgrid.cmake)

@@ -80,9 +80,9 @@ TEST_CASE("bad usage names the nearest thing that is known, on standard error al
       {{"compare"}, "(did you mean 'batch'?)"},
       {{"tune"}, "(did you mean 'batch'?)"},
       {{"report"}, "(did you mean 'batch'?)"},
-      {{"describe", "junit"}, "guide/ci.md#junit-reports"},
+      {{"describe", "junit"}, "study/targets.md#junit-reports"},
       {{"describe", "exit", "code"}, "reference/commands.md#exit-codes"},
-      {{"help", "junit"}, "guide/ci.md#junit-reports"},
+      {{"help", "junit"}, "study/targets.md#junit-reports"},
   };
   // Where the benchmarks are built they are run instead.
   const std::filesystem::path build = std::filesystem::path(ORRERY_PROGRAM).parent_path() / "../..";

@@ -16,7 +16,7 @@ from harness import RELEASES, ROOT, ProgramTest
 
 SOLUTIONS = {"sharded-store": "course_project/solution"}
 
-# Each file exited with 0 in its release. These now differ, by a correction that docs/reference/upgrading.md lists.
+# Each file exited with 0 in its release. These now differ, by a correction that docs/look-up/upgrading.md lists.
 EXIT_CODES = {
     ("b23dc4a", "circuit-breaker/hung-probes"): 1,
     ("f0f4e28", "circuit-breaker/hung-probes"): 1,

@@ -9,7 +9,7 @@ RECORDS = {"first-election.v1.orrery": 130, "first-trip.v1.orrery": 819, "first-
            "first-migration.574100d4.orrery": 1646, "first-stale-read.9165588a.orrery": 501,
            "first-stale-read.packed.9165588a.orrery": 501, "first-replay.d752f762.orrery": 148,
            "first-replay.packed.d752f762.orrery": 148}
-# Slow start delays the chunks that this run copies; see docs/reference/upgrading.md.
+# Slow start delays the chunks that this run copies; see docs/look-up/upgrading.md.
 CORRECTED = {"first-rebalance.8cae1942.orrery"}
 SAMPLE = dict(suite.sample(RECORDS.items(), 5))
 

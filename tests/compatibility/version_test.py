@@ -21,7 +21,7 @@ class Version(ProgramTest):
         self.assertEqual(re.findall(r'(?m)^version = "(.*)"$', project), [self.number()])
 
     def test_upgrading_lists_every_release_with_its_number(self) -> None:
-        manual = (ROOT / "docs/reference/upgrading.md").read_text()
+        manual = (ROOT / "docs/look-up/upgrading.md").read_text()
         self.assertEqual(re.findall(r"(?m)^\| [\w ]*?(\d+\.\d+\.\d+) \| (\w+) \| \[", manual),
                          [(number, release) for release, number in VERSIONS.items()])
 

@@ -1,4 +1,4 @@
-// Measures the rates of false findings that docs/reference/effects.md quotes.
+// Measures the rates of false findings that docs/study/batches.md quotes.
 #include <array>
 
 #include <fmt/format.h>

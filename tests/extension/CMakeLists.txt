@@ -1,4 +1,4 @@
-# The example of docs/project/adding-a-kind.md. Its table of patterns is found before that of the library.
+# The example of docs/project/development.md. Its table of patterns is found before that of the library.
 add_library(load_shedder OBJECT load_shedder.cpp patterns.cpp)
 orrery_compile(load_shedder test)
 

@@ -1,4 +1,4 @@
-// Follows docs/project/adding-a-kind.md, and checks what that page says a declaration provides.
+// Follows docs/project/development.md, and checks what that page says a declaration provides.
 #include <string>
 #include <vector>
 
@@ -16,7 +16,7 @@ namespace {
 const std::string kWithShedder = built_file("tests/extension/orrery_with_shedder");
 
 std::vector<std::string> blocks_of_page(const std::string& language) {
-  const std::string page = file_text(ORRERY_SOURCE_DIR "/docs/project/adding-a-kind.md");
+  const std::string page = file_text(ORRERY_SOURCE_DIR "/docs/project/development.md");
   const std::string fence = "```" + language + "\n";
   std::vector<std::string> blocks;
   for (std::size_t at = 0; (at = page.find(fence, at)) != std::string::npos;) {

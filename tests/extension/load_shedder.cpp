@@ -1,4 +1,4 @@
-// The node kind that docs/project/adding-a-kind.md builds. A test checks that the page quotes this file.
+// The node kind that docs/project/development.md builds. A test checks that the page quotes this file.
 #include "extension/load_shedder.h"
 
 #include <map>

@@ -249,7 +249,7 @@ TEST_CASE("the menus offer recent files, the manual and the version", "[slow]") 
   auto& manual = *one.window.findChild<Manual*>();
   const auto& page = *manual.findChild<QTextBrowser*>();
   CHECK(page.toPlainText().startsWith("The window"));
-  manual.follow(QUrl("../reference/window.md#stored-files"));
+  manual.follow(QUrl("../repair/window.md#stored-files"));
   CHECK(page.textCursor().block().text() == "Stored files");
   CHECK(page.verticalScrollBar()->value() > 0);
   manual.follow(QUrl("gone.md"));

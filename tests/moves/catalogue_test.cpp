@@ -16,7 +16,7 @@ TEST_CASE("each move has an id of its own") {
 }
 
 TEST_CASE("each move has signs, a short drawback, a lesson and a row in the reference") {
-  const std::string reference = test::file_text(ORRERY_SOURCE_DIR "/docs/reference/moves.md");
+  const std::string reference = test::file_text(ORRERY_SOURCE_DIR "/docs/repair/remedies.md");
   for (const Move& move : catalogue()) {
     INFO(move.id);
     CHECK(!move.signs.empty());

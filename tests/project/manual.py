@@ -105,7 +105,7 @@ class Manual(unittest.TestCase):
         command = [os.environ["ORRERY_PROGRAM"], "complete", "export", "run.orrery", "--to", ""]
         formats = subprocess.run(command, capture_output=True, text=True).stdout.split()
         self.assertIn("html", formats)
-        table = (ROOT / "docs/guide/export.md").read_text().partition("\n## ")[0]
+        table = (ROOT / "docs/look-up/files.md").read_text().partition("\n## ")[0]
         self.assertFalse({name for name in formats if f"`{name}`" not in table})
 
     def follow(self, page):
@@ -153,12 +153,12 @@ class Manual(unittest.TestCase):
 
     @suite.long
     def test_first_node(self):
-        self.follow("docs/start/first-node.md")
+        self.follow("docs/model/own-nodes.md")
 
     @suite.long
     @unittest.skipIf(suite.lacks_modules("pandas", "matplotlib", "optuna"), "./orrery test --all installs its modules")
     def test_studies_in_python(self):
-        self.follow("docs/guide/python.md")
+        self.follow("docs/study/batches.md")
 
     @suite.long
     def test_the_examples_of_each_guide(self):

@@ -137,7 +137,7 @@ TEST_CASE("the table of published values matches the experiment files and the co
   std::string table =
       "# Published and simulated values\n\n"
       "Generated from the committed results. Each report names its source; see also "
-      "[Validation](../docs/project/validation.md).\n\n"
+      "[Validation](../docs/look-up/accuracy.md).\n\n"
       "| Experiment | Level | Statistic | Published | Simulated | Tolerance | Result |\n"
       "|---|---|---|---:|---:|---:|---|\n";
   for (const std::string& name : published_experiments()) {

@@ -155,7 +155,7 @@ std::string kind_section(const Entry& kind) {
 
 std::string presets_page() {
   std::string text =
-      fmt::format("\n[Real products](../guide/products.md) explains how to use them. {}\n", kWithoutPreset);
+      fmt::format("\n[Real products](../model/products.md) explains how to use them. {}\n", kWithoutPreset);
   for (const Preset& preset : presets()) {
     text += fmt::format("\n## `{}` {}\n\n{}.\n{}", preset.name, preset_place(preset), prose(preset_help(preset)),
                         table_head({"Product setting", "Description"}));

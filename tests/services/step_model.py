@@ -1,4 +1,4 @@
-"""An independent event simulation of one service with random steps, after docs/reference/services.md.
+"""An independent event simulation of one service with random steps, after docs/model/services.md.
 
 All times are constant, in microseconds. A process is a generator that yields a function to resume it with.
 """

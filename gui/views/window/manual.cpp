@@ -134,7 +134,7 @@ void showManual(QWidget& window) {
   auto* manual = new Manual(&window);
   manual->setAttribute(Qt::WA_DeleteOnClose);
   manual->show();
-  manual->follow(QUrl::fromLocalFile(manualPath(QStringLiteral("guide/window.md"))));
+  manual->follow(QUrl::fromLocalFile(manualPath(QStringLiteral("repair/window.md"))));
 }
 
 void showAbout(QWidget& window) {

@@ -1,4 +1,4 @@
-// The store of store.py in C++, on the bare protocol (reference/node-protocol.md). Needs nlohmann-json3-dev.
+// The store of store.py in C++, on the bare protocol (model/own-nodes.md). Needs nlohmann-json3-dev.
 //
 //   g++ -std=c++17 store.cpp -o store && orrery run store.yaml --node store=store
 #include <cstdint>

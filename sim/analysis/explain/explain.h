@@ -141,7 +141,7 @@ struct Request {
 // Blocks until the report is complete. An invalid scenario gives RunError::Kind::input with the text to show.
 tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const Request& request);
 
-// docs/reference/explain.md describes the keys.
+// docs/repair/remedies.md describes the keys.
 std::string report_json(const Report& report);
 
 }  // namespace orrery::explain

@@ -1,4 +1,4 @@
-// A report as JSON, which the window and the page also draw. docs/guide/weak-points.md describes the keys.
+// A report as JSON, which the window and the page also draw. docs/repair/remedies.md describes the keys.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

@@ -1,4 +1,4 @@
-// Applies what a command declares about its files. docs/reference/files.md has the rules for users.
+// Applies what a command declares about its files. docs/look-up/files.md has the rules for users.
 #pragma once
 
 #include <string>

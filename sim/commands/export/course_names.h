@@ -1,5 +1,5 @@
 // The identities of a course and its items. Addresses and students' saved work depend on them, so they must survive a
-// new order of the items (docs/teaching/course-site.md).
+// new order of the items (docs/teach/course.md).
 #pragma once
 
 #include <cstddef>

@@ -34,7 +34,7 @@ std::vector<std::string> fit_cells(const OperationFit& operation);
 // How many operations fit, and how well the other loads are predicted.
 std::string fit_sentence(const ImportReport& report);
 
-// docs/reference/traces.md lists the keys.
+// docs/model/traces.md lists the keys.
 nlohmann::ordered_json import_json(const ImportReport& report);
 
 }  // namespace orrery::tracing

@@ -1,5 +1,5 @@
 // Limits on what a scenario adds up to. Each is checked from the counts, before anything of that size is built.
-// docs/reference/limits.md lists them.
+// docs/look-up/troubleshooting.md lists them.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // Finds the requests that were never answered. Metrics count only requests that have ended, so a system that hangs
-// would otherwise meet its bounds. docs/guide/capacity.md states the rules.
+// would otherwise meet its bounds. docs/study/targets.md states the rules.
 #pragma once
 
 #include <cstdint>

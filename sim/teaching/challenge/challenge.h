@@ -1,4 +1,4 @@
-// A challenge: an exercise whose submission is a design (docs/teaching/challenges.md). It is one file, and names no
+// A challenge: an exercise whose submission is a design (docs/teach/assignments.md). It is one file, and names no
 // other.
 #pragma once
 

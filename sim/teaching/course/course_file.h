@@ -1,4 +1,4 @@
-// A course file: the lessons, exercises, challenges and scenarios of a site (docs/teaching/course-site.md).
+// A course file: the lessons, exercises, challenges and scenarios of a site (docs/teach/course.md).
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-// An exercise: a folder with a task, a skeleton, and a scenario for each stage (docs/teaching/exercises.md).
+// An exercise: a folder with a task, a skeleton, and a scenario for each stage (docs/teach/assignments.md).
 // A challenge is an exercise too. It is one file, and its submission is a design.
 #pragma once
 

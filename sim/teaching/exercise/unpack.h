@@ -1,4 +1,4 @@
-// Finds the programs or the design in a submission, however it is packaged (docs/teaching/grading.md).
+// Finds the programs or the design in a submission, however it is packaged (docs/teach/assignments.md).
 #pragma once
 
 #include <filesystem>

@@ -1,5 +1,5 @@
 // A prepared lesson: its runs are recorded, and every stop, text and answer is taken from them. The window and the
-// exported page only display this. docs/teaching/lesson-files.md describes the lesson file.
+// exported page only display this. docs/teach/course.md describes the lesson file.
 #pragma once
 
 #include <cstddef>

@@ -2,7 +2,7 @@
 import { Lexer } from "marked";
 import { make } from "../../export/player/support.js";
 
-// A task's section on the command line (docs/teaching/exercises.md).
+// A task's section on the command line (docs/teach/assignments.md).
 const TERMINAL_SECTION = "In a terminal";
 
 /** @type {Record<string, keyof HTMLElementTagNameMap>} */

@@ -1,4 +1,4 @@
-// The effects of an experiment's factors on one measure. docs/reference/effects.md describes the method.
+// The effects of an experiment's factors on one measure. docs/study/batches.md describes the method.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-"""Runs Orrery's scenarios and batches, and returns their results as pandas frames. See docs/guide/python.md.
+"""Runs Orrery's scenarios and batches, and returns their results as pandas frames. See docs/study/batches.md.
 
 Numbers are in the program's base units: nanoseconds, bytes, fractions and events per second.
 The library for writing nodes is another module, `orrery`.
