@@ -1,4 +1,11 @@
-"""The manual's links lead somewhere, its tutorials work as written, and the scenarios' headlines are short."""
+"""The manual's links lead somewhere, its examples work as written, and the scenarios' headlines are short.
+
+    PYTHONPATH=tests/support python3 -B tests/project/manual.py docs/repair/data.md    # links and examples of one page
+    PYTHONPATH=tests/support python3 -B tests/project/manual.py Manual.test_links_resolve    # one test, for all pages
+
+The examples use the program in build/release, or the ORRERY_PROGRAM. `follow` says how to write them. In the README and
+in docs/start, put every command into a `console` block. `orrery gui` may stand there too, and runs without a display.
+"""
 import os
 import re
 import subprocess
@@ -12,12 +19,15 @@ import pictures
 import suite
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = [*ROOT.glob("*.md"), *ROOT.glob("results/*.md"), *ROOT.glob("docs/**/*.md"),
-         *ROOT.glob("tests/hostile/*/README.md")]
+PROGRAM = Path(os.environ.get("ORRERY_PROGRAM", ROOT / "build/release/sim/cli/orrery")).absolute()
+PAGES = [*ROOT.glob("*.md"), *ROOT.glob("results/*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("tests/**/README.md")]
+CHOSEN_PAGES = [Path(argument).resolve() for argument in sys.argv[1:] if argument.endswith(".md")]
 PATTERNS = [folder for folder in (ROOT / "scenarios").iterdir()
             if folder.is_dir()
             and folder.name not in ("challenges", "composed", "deployment", "experiments", "exercises", "lessons",
                                     "traces")]
+PATTERN_PAGES = [ROOT / f"docs/patterns/{folder.name}.md" for folder in PATTERNS]
+PYTHON_PAGE = ROOT / "docs/study/batches.md"
 BLOCK = re.compile(r"^```(\w*) ?(\S*)\n(.*?)^```", re.M | re.S)
 
 
@@ -34,6 +44,16 @@ def anchors(page):
         name = re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
         found.add(next(n for n in (name, *(f"{name}-{i}" for i in range(1, 99))) if n not in found))
     return found
+
+
+def broken_links(pages):
+    known = {page: anchors(page) for page in PAGES}
+    return [f"{page}: {target}#{anchor}" for page in pages for target, anchor in links(page)
+            if not target.exists() or anchor and anchor not in known.get(target, ())]
+
+
+def has_examples(page):
+    return "```console" in page.read_text()
 
 
 def reference_rows(page):
@@ -70,18 +90,15 @@ class Headlines(unittest.TestCase):
 
 class Manual(unittest.TestCase):
     def test_links_resolve(self):
-        known = {page: anchors(page) for page in PAGES}
-        broken = [f"{page}: {target}#{anchor}" for page in PAGES for target, anchor in links(page)
-                  if not target.exists() or anchor and anchor not in known.get(target, ())]
-        self.assertFalse(broken)
+        self.assertEqual(broken_links(PAGES), [])
 
     def test_every_page_and_picture_is_linked(self):
         linked = {target for page in PAGES for target, _ in links(page) if target != page}
         self.assertFalse(set(ROOT.glob("docs/**/*.*")) - linked)
 
     def test_a_pattern_page_lists_all_its_scenarios(self):
-        for folder in PATTERNS:
-            linked = {target for target, _ in links(ROOT / f"docs/patterns/{folder.name}.md")}
+        for folder, page in zip(PATTERNS, PATTERN_PAGES):
+            linked = {target for target, _ in links(page)}
             self.assertFalse(set(folder.glob("*.yaml")) - linked)
 
     def test_the_readme_links_every_written_page(self):
@@ -102,72 +119,74 @@ class Manual(unittest.TestCase):
         self.assertEqual({file.name for file in pictures.FOLDER.iterdir()}, set(pictures.PICTURES))
 
     def test_every_export_format_is_described(self):
-        command = [os.environ["ORRERY_PROGRAM"], "complete", "export", "run.orrery", "--to", ""]
+        command = [PROGRAM, "complete", "export", "run.orrery", "--to", ""]
         formats = subprocess.run(command, capture_output=True, text=True).stdout.split()
         self.assertIn("html", formats)
-        table = (ROOT / "docs/look-up/files.md").read_text().partition("\n## ")[0]
+        table = "".join(re.findall(r"(?m)^\|.*", (ROOT / "docs/look-up/files.md").read_text()))
         self.assertFalse({name for name in formats if f"`{name}`" not in table})
 
+
+class Examples(unittest.TestCase):
     def follow(self, page):
         """A block `yaml FILE` is appended to FILE, and a block `python FILE` or `csv FILE` replaces FILE. In a
         `console` block, each command must print the lines below it, and exit with 0 unless a comment
-        `# exits N` says otherwise. A backslash continues a command, and a line `...` stands for omitted output."""
-        path = f"{Path(os.environ['ORRERY_PROGRAM']).parent}:{Path(sys.executable).parent}:{os.environ['PATH']}"
+        `# exits N` says otherwise. A backslash continues a command, and a line `...` stands for omitted output.
+        The window takes a screenshot instead of staying open."""
+        path = f"{PROGRAM.parent}:{Path(sys.executable).parent}:{os.environ['PATH']}"
         environment = os.environ | {"PATH": path, "PYTHONPATH": str(ROOT / "sim/python/src"), "MPLBACKEND": "agg",
-                                    "PYTHONDONTWRITEBYTECODE": "1"}
-        commands = 0
+                                    "PYTHONDONTWRITEBYTECODE": "1", "QT_QPA_PLATFORM": "offscreen"}
         with tempfile.TemporaryDirectory() as folder:
-            Path(folder, "orrery").symlink_to(os.environ["ORRERY_PROGRAM"])
-            for language, name, text in BLOCK.findall((ROOT / page).read_text()):
+            Path(folder, "orrery").symlink_to(PROGRAM)
+            for language, name, text in BLOCK.findall(page.read_text()):
                 if name and language in ("yaml", "python", "csv"):
                     with open(Path(folder) / name, "a" if language == "yaml" else "w") as file:
                         file.write(text)
                 for step in re.split(r"^\$ ", text, flags=re.M)[1:]:
                     command, *lines = [line for line in step.replace("\\\n", "").splitlines() if line.strip() != "..."]
-                    done = subprocess.run(command, shell=True, cwd=folder, env=environment, text=True,
-                                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-                    with self.subTest(command):
+                    with self.subTest(command, page=page.name):
+                        done = subprocess.run(self.without_display(command), shell=True, cwd=folder, env=environment,
+                                              text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
                         self.assertEqual(done.returncode, int(command.partition("# exits ")[2] or 0), done.stdout)
                         for line in lines:
                             self.assertIn(" ".join(line.split()), " ".join(done.stdout.split()))
-                    commands += 1
-        self.assertGreater(commands, 0)
 
-    @suite.long
-    def test_getting_started(self):
-        self.follow("docs/start/getting-started.md")
+    def without_display(self, command):
+        if "orrery gui" not in command:
+            return command
+        if not (PROGRAM.parents[2] / "gui/orrery-window").exists():
+            self.skipTest("the window is not built")
+        if "--screenshot" in command or "--gif" in command:
+            return command
+        return command.replace("orrery gui", "XDG_CONFIG_HOME=$PWD orrery gui --screenshot window.png")
 
-    @suite.slow
-    def test_readme(self):
-        self.follow("README.md")
-
-    @suite.slow
-    def test_the_minimal_scenario_of_each_pattern(self):
-        for folder in PATTERNS:
-            with self.subTest(folder.name):
-                self.follow(f"docs/patterns/{folder.name}.md")
+    def follow_all(self, pages):
+        self.assertTrue(pages)
+        for page in sorted(pages):
+            self.follow(page)
 
     @suite.slow
-    def test_first_scenario(self):
-        self.follow("docs/start/first-scenario.md")
+    def test_the_readme(self):
+        self.follow_all([ROOT / "README.md"])
 
-    @suite.long
-    def test_first_node(self):
-        self.follow("docs/model/own-nodes.md")
+    @suite.slow
+    def test_the_pattern_pages(self):
+        self.follow_all(PATTERN_PAGES)
 
     @suite.long
     @unittest.skipIf(suite.lacks_modules("pandas", "matplotlib", "optuna"), "./orrery test --all installs its modules")
-    def test_studies_in_python(self):
-        self.follow("docs/study/batches.md")
+    def test_the_page_with_studies_in_python(self):
+        self.follow_all([PYTHON_PAGE])
 
     @suite.long
-    def test_the_examples_of_each_guide(self):
-        others = [ROOT / f"docs/patterns/{name}.md" for name in ("composition", "coordination", "databases")]
-        for page in sorted(ROOT.glob("docs/guide/*.md")) + others:
-            if "```console" in page.read_text() and page.name != "python.md":
-                with self.subTest(page.name):
-                    self.follow(page)
+    def test_every_other_page(self):
+        self.follow_all(set(filter(has_examples, ROOT.glob("docs/**/*.md"))) - {*PATTERN_PAGES, PYTHON_PAGE})
+
+    def check_chosen_pages(self):
+        self.follow_all(CHOSEN_PAGES)
+        self.assertEqual(broken_links(CHOSEN_PAGES), [])
 
 
 if __name__ == "__main__":
+    if CHOSEN_PAGES:
+        sys.argv[1:] = ["Examples.check_chosen_pages"]
     suite.main()
