@@ -12,11 +12,13 @@ import sys
 import tempfile
 from pathlib import Path
 
+import timeline
 from plot import plot
 
 CASES = Path(__file__).with_name("cases")
 RESULTS = Path(__file__).resolve().parents[2] / "results"
 SEEDS, MANY_SEEDS = 100, 1000  # the latter where there are more trials than SEEDS
+TIMELINE_SEEDS_PER_TRIAL, MOST_TIMELINE_SEEDS = 10, 40  # each of these seeds writes a run file
 QUANTILES = (0.1, 0.5, 0.9)
 KNOWN_MISSES = {"etcd-stop-3-nodes-1000ms", "mongodb-pause-3s", "mongodb-pause-4s", "mongodb-pause-10s"}
 
@@ -35,6 +37,13 @@ def simulate(scenario, measures, seeds):
         rows = [list(row.values())[-len(measures):] for row in read_rows(f"{folder}/out/runs.csv")]
     return [[float(row[i] or "inf") / (1e6 if measure["column"].endswith("_ms") else 1) for row in rows]
             for i, measure in enumerate(measures)]
+
+
+def predict(scenario: Path, measures: list[dict], trials: int) -> list[list[float]]:
+    if measures[0]["measure"] == "timeline":
+        return timeline.simulate(scenario, [measure["column"] for measure in measures],
+                                 min(TIMELINE_SEEDS_PER_TRIAL * trials, MOST_TIMELINE_SEEDS))
+    return simulate(scenario, measures, MANY_SEEDS if trials > SEEDS else SEEDS)
 
 
 def quantile(values, q):
@@ -69,7 +78,7 @@ def median_interval(values: list[float]) -> list[float]:
 
 def median_error(figure: dict) -> float:
     predicted, measured = figure["predicted"][1], figure["measured"][1]
-    return 0 if predicted == measured else predicted / measured - 1
+    return 0 if predicted == measured else predicted / measured - 1 if measured else math.inf
 
 
 def medians_verdict(figures: list[dict]) -> str:
@@ -85,8 +94,7 @@ def compare(case):
     measures = read_rows(case / "measures.csv")
     trials = read_rows(case / "measured.csv")
     figures = []
-    seeds = MANY_SEEDS if len(trials) > SEEDS else SEEDS
-    for measure, model in zip(measures, simulate(case / "scenario.yaml", measures, seeds)):
+    for measure, model in zip(measures, predict(case / "scenario.yaml", measures, len(trials))):
         real = [float(trial[measure["column"]]) for trial in trials]
         misses = missed_quantiles(real, model, float(measure["noise"]), len(QUANTILES) * len(measures))
         figures.append({"case": case.name, "column": measure["column"], "trials": len(real), "misses": list(misses),
@@ -97,7 +105,8 @@ def compare(case):
 
 def table_row(figure):
     def number(value: float) -> str:
-        return f"{value:.0f}" if value >= 10 else f"{value:.3f}"
+        is_whole = value >= 10 or figure["column"] in ("steps", "failed_requests")
+        return "never" if value == math.inf else f"{value:.0f}" if is_whole else f"{value:.3f}"
 
     def summary(values):
         low, median, high = map(number, values)
@@ -137,4 +146,7 @@ def main(arguments):
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    try:
+        sys.exit(main(sys.argv[1:]))
+    except subprocess.CalledProcessError as error:
+        sys.exit(f"{error}\n{error.stderr or ''}")

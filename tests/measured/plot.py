@@ -1,12 +1,12 @@
 """Draws predicted against measured durations as SVG, on logarithmic axes."""
 import math
 
-LEAST, MOST = 10, 100_000  # milliseconds
+LEAST, MOST = 10, 200_000  # milliseconds
 LEFT, TOP, SIDE = 70, 20, 520
 TICKS = {10: "10 ms", 100: "100 ms", 1000: "1 s", 10_000: "10 s", 100_000: "100 s"}
-# The palette of Okabe and Ito.
+# Based on the palette of Okabe and Ito.
 PRODUCTS = {"etcd": "#0072b2", "ZooKeeper": "#009e73", "MongoDB": "#000000", "Patroni": "#cc79a7", "Redis": "#d55e00",
-            "Mosquitto": "#56b4e9", "nginx": "#8a8a00", "HAProxy": "#e69f00"}
+            "Mosquitto": "#56b4e9", "nginx": "#8a8a00", "HAProxy": "#e69f00", "Kubernetes": "#7b3294"}
 
 
 def share(value):
@@ -43,7 +43,9 @@ def plot(figures):
               text(LEFT + SIDE / 2, TOP + SIDE + 42, "Measured: median, with p10 to p90", "middle"),
               text(-TOP - SIDE / 2, 16, "Predicted: median, with p10 to p90", "middle", ' transform="rotate(-90)"')]
     colours = {product.lower(): colour for product, colour in PRODUCTS.items()}
-    for figure in (figure for figure in figures if figure["column"].endswith("_ms")):
+    for figure in figures:
+        if not figure["column"].endswith("_ms") or figure["measured"][1] == figure["predicted"][1] == math.inf:
+            continue
         colour = colours[figure["case"].split("-")[0]]
         (left, x, right), (low, y, high) = map(x_of, figure["measured"]), map(y_of, figure["predicted"])
         parts += [line(left, y, right, y, colour), line(x, low, x, high, colour), dot(x, y, colour, figure["misses"])]
