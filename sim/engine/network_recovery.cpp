@@ -48,7 +48,9 @@ void Network::acknowledge(SendQueue& queue, double delivered, double lost, bool 
   }
 }
 
-// A tail loss probe follows the last segment after two round trips (RFC 8985, section 7.2).
+// Resends a lost segment before its timeout. If three segments of any message follow it, a fast retransmit comes one
+// round trip after the third was sent. Otherwise a tail loss probe follows the last segment after two round trips
+// (RFC 8985, section 7.2). A segment that is alone in flight, or was already resent, waits for the timeout instead.
 void Network::hasten(SendQueue& queue, SendQueue::TailLoss& loss) {
   const double probe_wait = loss.followers >= kDuplicateAcks ? 0 : queues_.round_trip(queue);
   const Duration wait = Duration::from_seconds((queues_.repair_time(queue, loss.followers) + probe_wait) / 1e9);

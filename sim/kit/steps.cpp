@@ -152,6 +152,8 @@ class HandlerLinker {
         is_stored = true;
         is_stored_again = !written_.insert(reach.group).second || is_stored_again;
       }
+    // A write counts as the client's operation only if it stands for exactly that request. It is the service's own if
+    // it is repeated, optional, not awaited or part of a saga, has another key, or writes to one store a second time.
     const bool is_apart = place.is_repeated || (place.is_optional && !step.publishes) || step.key || is_stored_again;
     step.has_own_origin =
         !group_.kind->server || step.is_of_saga || (writes && handler_.is_saga) || (is_stored && is_apart);

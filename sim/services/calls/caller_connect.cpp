@@ -43,6 +43,7 @@ void Caller::open_connections(Context& ctx) {
 }
 
 // Without a proxy's pool, opening a connection costs nothing. So a try also inherits an earlier one's open window.
+// It takes that of the latest try that got a response, unless another try has taken it.
 TcpConnectionId Caller::separate_connection(Context& ctx, HostId host, const ReturnAddress& request) {
   if (index(host) >= idle_connections_.size()) idle_connections_.resize(index(host) + 1);
   std::vector<TcpConnectionId>& idle = idle_connections_[index(host)];

@@ -194,6 +194,10 @@ RequestEvidence call_evidence(const RequestTrail& trail, const MissedBound& boun
       read - 2 * count};
 }
 
+// Chooses the request that a student sees for a missed bound, among those of the expectation's nodes and window. It is
+// the first that failed, the one that waited longest, the slowest, the most outdated read, the first that took effect
+// twice, or the one with the most calls. A bound that is missed in the other direction reverses the choice where that
+// has a meaning: the first that succeeded, the fastest, or the one with the fewest calls.
 struct EvidenceRule {
   std::string_view metric;
   RequestEvidence (*find)(const RequestTrail& trail, const MissedBound& bound);
