@@ -85,6 +85,11 @@ Attribution::Nearness Attribution::nearness(const Strike& strike, const Onset& o
   }
 }
 
+// The preferences, in order:
+// - The fault is active or recent.
+// - It is on the path of the harm, and can do that kind of harm.
+// - It does more than slow down a node or a link. This does not apply to harmed requests.
+// - Its beginning or end is nearest to the beginning of the harm.
 const Strike* Attribution::suspect(const Onset& onset) const {
   const Strike* best = nullptr;
   std::tuple<bool, Nearness, bool, Duration> least;

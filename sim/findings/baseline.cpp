@@ -23,6 +23,8 @@ std::int64_t most_within(std::span<const Case> cases, std::int64_t requests) {
 
 }  // namespace
 
+// This decides for stale reads and lost writes that also occur without a fault. The fault must multiply their rate by
+// kBurstFactor while it is active or recent, and add kReasonShare of their total.
 const Strike* aggravating_strike(std::span<const Dose> doses, std::span<const Strike* const> suspects) {
   const Strike* found = nullptr;
   double most = 0;

@@ -1,5 +1,8 @@
 // Chooses the clues that account for an incident, beside what its requests met. A circumstance must lie on the
 // incident's path and in its period, and must have been rare before.
+// The clauses follow the stages of an incident: its origin (cache misses, a lost majority), a refusal or failure (an
+// open breaker, an expired lease), a reaction (a rebalance, hedging, retries) and the recovery (an election, a
+// restart).
 #include <algorithm>
 
 #include "findings/incident.h"

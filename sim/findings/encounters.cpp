@@ -41,6 +41,8 @@ Sighting queue_reason(const Evidence& call) {
 
 }  // namespace
 
+// Of two faults that stop a request on its way, the earlier one counts. A fault that holds up the answer on its way
+// back is met too. A fault on a link acts until the last message that it held back has arrived.
 Blame conclusive(const Evidence& call, const FaultLog& faults) {
   Blame found{.reason = {call.clue, call.node, call.peer, call.to, call.detail, call.detail}};
   const auto met = [&](const Strike* strike, Name clue) {

@@ -13,6 +13,7 @@ namespace orrery::ledger {
 namespace {
 
 // The seconds that the step is configured to take at most, without queues and the network.
+// A step's usual time is at least this, so that a rare long delay does not make the step look held up.
 double configured_seconds(const GroupSpec& group, const steps::Step& step) {
   constexpr double kQuantile = 0.99;
   double seconds = 0;

@@ -75,6 +75,8 @@ Loops::State Loops::state_of(const Returned& returned, const Findings& findings,
   return book_.is_open(*entry) ? State::moving : state;
 }
 
+// A write circulates if it has passed the same step of a consumer kLapsOfLoop times, and is still moving at the end. A
+// loop is reported only if more writes circulate in it than have left it by themselves.
 void Loops::close(const Findings& findings, Instant end) {
   std::vector<std::int64_t> surplus(book_.accounts.size());  // of circulating writes over those at rest
   std::vector<const Returned*> circulating;

@@ -14,7 +14,8 @@ namespace orrery::gui {
 
 namespace {
 
-// Longer than a reaction and than a double click.
+// A better remedy can displace a card during the search, so a new card ignores clicks for this long.
+// That is longer than a reaction and than a double click.
 constexpr int kCardSettlingMs = 700;
 
 QColor faceOfCell(screens::Shade shade) {

@@ -86,6 +86,8 @@ Duration Outages::draw_length() {
   }
 }
 
+// An outage mostly hits the leader of the group that has the timeout; for a call policy, that is the called group. A
+// chase hits each new leader in turn, as in figure 8 of the Raft paper.
 // A timeout of one group can matter to another: retention does to a consumer.
 void Outages::choose_victims(Duration from) {
   next_ = from;

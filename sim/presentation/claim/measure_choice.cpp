@@ -114,6 +114,13 @@ bool measures_harm(const Expectation& figure, const RunFinding& finding) {
          caption_of(*own).aggregation == caption_of(*theirs).aggregation && figure.subject != "latency";
 }
 
+// It takes the first of these that exists:
+// - The measure of the run before the user's change, if it shows a harm in either run.
+// - The metric of a bound that was missed.
+// - The most severe finding that has a series.
+// - The share of fallbacks, if it is noticeable.
+// - Damage that only the ledger counts.
+// - The measure of the latest earlier run that had one of these, so that a repaired system keeps its chart.
 std::optional<Expectation> figure_of_harm(const Scenario& scenario, const RunResult& result,
                                           const Precedent& precedent) {
   const std::optional<Expectation> kept = figure_of_precedent(scenario, precedent),

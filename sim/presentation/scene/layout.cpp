@@ -108,6 +108,7 @@ class Planner {
   }
 
  private:
+  // A grid ignores zones, so it is used only if the scenario puts no group into one of several zones.
   bool uses_grid() const {
     return view_.height > 0 && shown_.size() >= kGridGroupsMin &&
            std::ranges::all_of(shown_, [&](std::size_t group) { return survey_.groups[group].home.empty(); });
