@@ -1,11 +1,11 @@
-"""Compares Orrery with real products at random settings. docs/look-up/accuracy.md describes the method.
+"""Compares Orrery with real products at random settings. README.md describes the method.
 
   ./orrery differential predict SET...    simulate the cases, and store the predictions
   ./orrery differential record SET...     run the real products for the cases that have no recording yet
   ./orrery differential compare [SET...]  compare what is stored; --write also updates results/differential.md
   ./orrery differential show CASE...      print the product's file, the scenario and the stored results
 
-A case is a family and a seed, such as proxies-7 or clusters-7. A set is a range, such as proxies-1..40.
+A case is a family and a seed: proxies-7, clusters-7 or kubernetes-7. A set is a range, such as proxies-1..40.
 A prediction is blind if it was stored before its case was recorded; predicting again ends that.
 """
 import contextlib
@@ -27,14 +27,15 @@ import rule
 ROOT = Path(__file__).resolve().parents[2]
 REPORT = ROOT / "results/differential.md"
 SETS = Path(__file__).with_name("sets")
-# A family is a module with the constants and functions of proxies.py that this file uses.
-FIRST_PORTS = {"proxies": 20000, "clusters": 26000}
+# A family is a module with the constants and functions of proxies.py that this file uses. If its figures are not
+# metrics, it also has `simulate`.
+FIRST_PORTS = {"proxies": 20000, "clusters": 26000, "kubernetes": 0}  # the last has its own network namespace
 PORTS_PER_LANE = 200
 MAX_RECORDINGS = 3
 MAX_ROUNDS = 8
 ONE_ROUND_DEVIATION = 0.025  # of success between seeds; four trials then have a standard error of 1.25 points
 lane_port = None  # the first port of a process that records
-sys.path.append(str(ROOT / "tests/measured/record"))
+sys.path += [str(ROOT / "tests/measured"), str(ROOT / "tests/measured/record")]
 
 
 class Failure(Exception):
@@ -48,7 +49,7 @@ class CaseSet:
         match = re.fullmatch(r"([a-z]+)-([0-9]+)(?:\.\.([0-9]+))?", name)
         self.seeds = range(int(match[2]), int(match[3] or match[2]) + 1) if match else ()
         if not self.seeds or match[1] not in FIRST_PORTS:
-            raise Failure(f"{name!r} is not a set such as proxies-1..40; the families are {' and '.join(FIRST_PORTS)}")
+            raise Failure(f"{name!r} is not a set such as proxies-1..40; the families are {', '.join(FIRST_PORTS)}")
         self.name, self.family = name, importlib.import_module(match[1])
         self.predicted, self.recorded = self.read("predicted"), self.read("recorded")
 
@@ -98,9 +99,11 @@ def rounded(values):
 def simulate(family, case, seeds):
     """Returns the values of each figure at the seeds from 1 on, with times in milliseconds."""
     measures = family.measures(case)
-    options = [word for measure in measures.values() for word in ("--measure", measure)]
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "case.yaml").write_text(family.scenario(case))
+        if hasattr(family, "simulate"):
+            return family.simulate(case, Path(folder, "case.yaml"), seeds)
+        options = [word for measure in measures.values() for word in ("--measure", measure)]
         done = subprocess.run([os.environ["ORRERY_PROGRAM"], "batch", f"{folder}/case.yaml", "--seeds", f"1..{seeds}",
                                "--quiet", "--out", f"{folder}/out", *options], capture_output=True, text=True)
         if done.returncode != 0:
@@ -154,6 +157,7 @@ def record_case(family_name, case, rounds):
     results = [record_round(family, case) for _ in range(rounds)]
     trials = [trial for some, _ in results for trial in some]
     return {"case": case, "lateness_ms": [lateness for _, lateness in results],
+            "load_average": round(os.getloadavg()[1], 1),
             "figures": {name: rounded(trial[name] for trial in trials) for name in family.measures(case)}}
 
 
@@ -209,12 +213,14 @@ def report(cases):
     agreed = sum(not cases.misses(seed) for seed in cases.seeds)
     is_blind = all(row["blind"] for row in cases.predicted.values())
     lateness = [late for row in cases.recorded.values() for late in row["lateness_ms"]]
+    loads = [row["load_average"] for row in cases.recorded.values() if "load_average" in row]
     return [f"## {cases.name}", "",
             f"{agreed} of {len(cases.seeds)} cases agree, {sum(map(cases.needs_sampling_error, cases.seeds))} of them "
             "only within the sampling error.",
             "They were predicted before they were recorded." if is_blind else "This is a development set.",
             f"Recordings repeated for lateness: {sum(len(late) > 1 for late in lateness)}. "
-            f"Greatest lateness of those that count: {max(map(min, lateness)):.0f} ms.", "",
+            f"Greatest lateness of those that count: {max(map(min, lateness)):.0f} ms.",
+            *([f"The load average was {min(loads)} to {max(loads)}."] if loads else []), "",
             *table(cases, cases.seeds), ""]
 
 
@@ -223,7 +229,10 @@ def compare(sets):
                       "<!-- Generated by `./orrery differential compare --write`. -->", "",
                       "Each pair is predicted / measured, and ± is the tolerance of a time.",
                       "A proxy's counts are its attempts for each server.",
-                      "[Method](../docs/look-up/accuracy.md#random-settings).", "",
+                      "Those of Kubernetes are failed requests, or an autoscaler's pods after each decision.",
+                      "Its control plane, kubelet and kube-proxy were real.",
+                      "The container runtime, the metrics API and the application were stand-ins.",
+                      "[Method](../tests/differential/README.md).", "",
                       *(line for cases in sets for line in report(cases))])
 
 

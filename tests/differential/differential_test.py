@@ -10,6 +10,7 @@ from pathlib import Path
 from unittest import mock
 
 import differential
+import kubernetes
 import proxies
 import rule
 import suite
@@ -73,6 +74,13 @@ class Generator(unittest.TestCase):
                  for case in map(proxies.draw, range(1, 401))]
         self.assertAlmostEqual(sum(load > 1 for load in loads), 100, delta=25)
 
+    def test_orrery_accepts_the_settings_of_kubernetes(self):
+        for case in map(kubernetes.draw, range(1, 11)):
+            scenario = kubernetes.scenario(case)
+            done = subprocess.run([os.environ["ORRERY_PROGRAM"], "run", "-", "--until", "1s", "--quiet"],
+                                  input=scenario, capture_output=True, text=True)
+            self.assertEqual(done.returncode, 0, done.stderr)
+
 
 class Rule(unittest.TestCase):
     def test_its_limits(self):
@@ -82,6 +90,7 @@ class Rule(unittest.TestCase):
                 ("p50_ms", [112], [100], True), ("p50_ms", [114], [100], False), ("p50_ms", [86], [100], False),
                 ("p99_ms", [100, 200] * 15, [100] * 4, True), ("p99_ms", [100, 200] * 15, [100] * 40, False),
                 ("attempts_1", [110], [100], True), ("attempts_1", [112], [100], False),
+                ("pods_at_20s", [12, 12, 13], [12], True), ("pods_at_20s", [12, 13, 13], [12], False),
                 ("p50_ms", [None], [None], True), ("p50_ms", [5], [None], False), ("p50_ms", [None], [5], False)]:
             with self.subTest(figure=figure, seeds=seeds, trials=trials):
                 self.assertEqual(rule.agrees(figure, rule.summarise(seeds), rule.summarise(trials), 3), agrees)

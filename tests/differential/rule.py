@@ -1,10 +1,11 @@
-"""The rule by which a prediction agrees with a recording. It was fixed before the first recording."""
+"""The rule by which a prediction agrees with a recording. It was fixed before each family's first recording."""
 import collections
 import math
 import statistics
 
 SUCCESS_TOLERANCE = 0.03
 RELATIVE_TOLERANCE = 0.1
+PODS_TOLERANCE = 0.5  # the predicted mean must round to the recorded number
 Z_99 = 2.58
 COUNT_ALLOWANCE = 1  # an attempt at the very end of a run may fall on either side
 
@@ -26,6 +27,8 @@ def sampling_error(predicted, measured):
 def tolerance(figure, predicted, measured, allowance_ms):
     if figure == "success":
         return SUCCESS_TOLERANCE
+    if figure.startswith("pods_at_"):
+        return PODS_TOLERANCE
     allowance = allowance_ms if figure.endswith("_ms") else COUNT_ALLOWANCE
     return max(RELATIVE_TOLERANCE * measured.mean, sampling_error(predicted, measured)) + allowance
 

@@ -21,6 +21,7 @@ SLOW_BACKEND = dict(recorder="proxy.load", timeout=500, attempts=3, backends=3, 
                     factor=5, slow=(10, 60), window=(10, 60), length=60, all_slow=False, trials=24)
 STORM = dict(SLOW_BACKEND, proxy="haproxy", timeout=2000, backends=2, workers=2, factor=8, slow=(10, 20),
              window=(20, 140), length=140, all_slow=True, trials=144)
+KUBERNETES = dict(recorder="kubernetes_cluster.supervised")
 
 CASES = {
     "etcd-kill-3-nodes-1000ms": dict(ETCD, fault="kill", trials=300),
@@ -52,6 +53,11 @@ CASES = {
     "zookeeper-kill-tick-500ms": dict(ZOOKEEPER, fault="kill", trials=20),
     "zookeeper-pause-tick-500ms": dict(ZOOKEEPER, fault="pause", trials=30),
     "zookeeper-session-6s": dict(recorder="zookeeper.session", ttl=6, tick=2000, trials=50),
+    **{f"kubernetes-{subject}-{number}": dict(KUBERNETES, trials=trials)
+       for subject, numbers, trials in [("ready", range(1, 9), 12), ("restart", (1, 2), 6), ("restart", (4, 5), 8),
+                                        ("rollout", range(1, 6), 5), ("serving", range(1, 4), 3),
+                                        ("scale", range(1, 6), 1)] for number in numbers},
+    "kubernetes-restart-3": dict(KUBERNETES, trials=6, options={"listen_queue": 8}),
 }
 
 if __name__ == "__main__":
