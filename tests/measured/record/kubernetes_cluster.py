@@ -1,4 +1,4 @@
-"""Records a scenario on a real Kubernetes of one node. kubernetes_node/README.md says what is real, and what to install.
+"""Records a scenario on a real Kubernetes of one node. kubernetes_node/README.md says what is real and what to install.
 
 This file only starts kubernetes_node/main.py, as an ordinary user and inside its own namespaces.
 """

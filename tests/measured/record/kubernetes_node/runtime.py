@@ -1,7 +1,8 @@
 """A stand-in for a container runtime. It serves the kubelet's Container Runtime Interface, and starts plain processes.
 
-Each container runs application.py, with the variables PORT, LISTEN_QUEUE and START_TIME of its `env`. A pod's annotation
-`provision-time` delays its sandbox. A method has the name of the call that it serves, and returns the response's fields.
+Each container runs application.py, with the variables PORT, LISTEN_QUEUE and START_TIME of its `env`. A pod's
+annotation `provision-time` delays its sandbox. A method has the name of the call that it serves, and returns the
+fields of the response.
 """
 import dataclasses
 import itertools
