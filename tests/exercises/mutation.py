@@ -1,4 +1,4 @@
-"""Measures the stages by mutants of the reference solutions (docs/look-up/accuracy.md).
+"""Measures the stages by mutants of the reference solutions (README.md).
 
 Usage: mutation.py CACHE [--sample N] [PATTERN...]. Exits with 1 if survivors.txt disagrees with the results.
 """
