@@ -29,7 +29,9 @@ Duration probingTime(const ParameterValues& values, const std::string& probe, co
 }
 
 Duration timeUntilReady(const ParameterValues& values) {
-  return std::max({deployment::lifecycle_of(values, values).start_time,
+  // The supervisor notices the start, and may need a second look.
+  return values.duration("deployment.sync_period") * 2 +
+         std::max({deployment::lifecycle_of(values, values).start_time,
                    values.duration("deployment.startup_probe.initial_delay"),
                    values.duration("deployment.readiness_probe.initial_delay")}) +
          probingTime(values, "startup_probe", ".success_threshold") +

@@ -1,50 +1,47 @@
 #include "supervisor/autoscaler.h"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 #include "services/deployment/deployment_events.h"
-#include "services/deployment/resource_settings.h"
 
 namespace orrery::supervisor {
 
 using deployment::ScalingTarget;
 
-namespace {
-
-// In the unit of usage_between().
-std::int64_t requested_amount(const ParameterValues& values, ScalingTarget::Metric metric) {
-  const ResourceSpec spec = deployment::resource_spec(values);
-  return metric == ScalingTarget::Metric::cpu ? std::llround(1000 * spec.cpu_request) : spec.memory_request;
-}
-
-}  // namespace
-
 // As in Kubernetes, the initial number of instances counts as the first recommendation.
-Autoscaler::Autoscaler(World& world, Deployment& deployment, ReplicaController& controller)
-    : world_(world),
+Autoscaler::Autoscaler(Supervisor& supervisor, Deployment& deployment, ReplicaController& controller)
+    : world_(supervisor.world()),
       deployment_(deployment),
       controller_(controller),
       settings_(deployment::read_autoscale_settings(deployment.group().values)),
-      meter_(world, deployment),
       decider_(settings_, {.recommendations = {{Instant::start(), controller.replicas()}}}) {
-  world.schedule(Instant::start(), [this] { scale(std::nullopt); });
+  for (const ScalingTarget& target : settings_.targets)
+    for (const GroupSpec* group : deployment::measured_groups(deployment.group(), target.metric))
+      meters_.try_emplace(group->name, world_, *supervisor.find(group->name));
+  world_.schedule(Instant::start(), [this] { scale(std::nullopt); });
   schedule_window(Instant::at(settings_.first_decision() - settings_.metric_age));
+}
+
+Autoscaler::Readings Autoscaler::read() {
+  Readings readings;
+  for (auto& [group, meter] : meters_) readings[group] = meter.read();
+  return readings;
 }
 
 void Autoscaler::schedule_window(Instant end) {
   if (end + settings_.metric_age >= world_.end()) return;
   world_.schedule(end - std::min(settings_.metric_window, end.since_start()), [this, end] {
-    world_.schedule(end, [this, first = meter_.read()] { close_window({first}); });
+    world_.schedule(end, [this, first = read()] { close_window({first}); });
     schedule_window(end + settings_.period);
   });
 }
 
 void Autoscaler::close_window(Measurement measurement) {
-  measurement.last = meter_.read();
+  measurement.last = read();
   for (const ScalingTarget& target : settings_.targets)
-    if (target.metric == ScalingTarget::Metric::lag) measurement.lag = meter_.lag(target.value);
+    if (target.metric == ScalingTarget::Metric::lag)
+      measurement.lag = meters_.at(deployment_.group().name).lag(target.value);
   world_.schedule(world_.now() + settings_.metric_age, [this, aged = std::move(measurement)] { decide(aged); });
 }
 
@@ -73,18 +70,34 @@ std::optional<int> Autoscaler::propose(const ScalingTarget& target, const Measur
                                 *measurement.lag);
   }
   std::vector<InstanceUsage> usages;
-  for (std::size_t position = 0; position < instances.size(); ++position) {
-    const Instance& instance = instances[position];
-    if (!instance.is_active()) continue;
-    // An old measurement can be that of the node's previous instance.
-    const UsageReading& last = measurement.last[position];
-    const std::optional<UsageSample> sample = last.instance.created == instance.created
-                                                  ? usage_between(measurement.first[position], last, target.metric)
-                                                  : std::nullopt;
-    usages.push_back({usage_state(instance, sample, target.metric, world_.now()), sample ? sample->value : 0,
-                      requested_amount(deployment_.values(instance.node), target.metric)});
-  }
+  for (std::size_t position = 0; position < instances.size(); ++position)
+    if (instances[position].is_active()) usages.push_back(usage_of_pod(position, target.metric, measurement));
   return calculator.for_usage(controller_.replicas(), usages);
+}
+
+// As in Kubernetes, a pod lacks the metric or the request if one of its measured containers does.
+InstanceUsage Autoscaler::usage_of_pod(std::size_t position, ScalingTarget::Metric metric,
+                                       const Measurement& measurement) const {
+  const Instance& instance = deployment_.instances()[position];
+  UsageSample sum;
+  std::int64_t requests = 0;
+  bool has_samples = true, has_requests = true;
+  for (const GroupSpec* group : deployment::measured_groups(deployment_.group(), metric)) {
+    // An old measurement can be that of the node's previous instance.
+    const UsageReading& last = measurement.last.at(group->name)[position];
+    const std::optional<UsageSample> sample =
+        last.instance.created == instance.created
+            ? usage_between(measurement.first.at(group->name)[position], last, metric)
+            : std::nullopt;
+    if (sample) sum = {sum.value + sample->value, sample->window_begin};
+    has_samples = has_samples && sample;
+    const std::int64_t request =
+        deployment::requested_amount(meters_.at(group->name).deployment().values(group->nodes[position]), metric);
+    requests += request;
+    has_requests = has_requests && request > 0;
+  }
+  return {usage_state(instance, has_samples ? std::optional(sum) : std::nullopt, metric, world_.now()),
+          has_samples ? sum.value : 0, has_requests ? requests : 0};
 }
 
 void Autoscaler::scale(std::optional<int> recommendation) {

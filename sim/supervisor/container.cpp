@@ -20,6 +20,7 @@ namespace {
 
 constexpr Duration kLeastGrace = Duration::milliseconds(2'000);       // the kubelet's minimumGracePeriodInSeconds
 constexpr Duration kEvictionDelay = Duration::milliseconds(300'000);  // a pod's toleration of an unreachable node
+constexpr std::int64_t kSyncsPerRetry = 10;  // the kubelet's backOffPeriod, in periods of its listing
 
 // A pod that is not replaced in place takes its disk with it. Of the kinds in such pods, only readers keep data there.
 bool loses_disk_with_pod(const GroupSpec& group) {
@@ -29,6 +30,7 @@ bool loses_disk_with_pod(const GroupSpec& group) {
 }  // namespace
 
 void Container::add_node(Deployment& deployment, NodeId node) {
+  if (nodes_.empty()) retry_draws_.emplace(world_.seed(), world_.node_name(node), "restarts");
   nodes_.push_back(node);
   deployments_.push_back(&deployment);
   world_.supervise(node, *this);
@@ -49,6 +51,7 @@ bool Container::is_vacant() const { return pod_.is_vacant(); }
 void Container::apply_settings(bool is_initial) {
   settings_ = deployments_.front()->settings(nodes_.front());
   backoff_ = RestartBackoff(settings_.backoff, settings_.max_backoff);
+  clock_ = SyncClock(settings_.sync_period, RandomStream(world_.seed(), "", "listings").uniform_positive());
   for (const NodeId node : nodes_) {
     const ParameterValues& values = deployment_of(node).values(node);
     const deployment::Lifecycle own = deployment_of(node).settings(node);
@@ -83,6 +86,7 @@ void Container::create(int revision) {
 void Container::vacate() {
   probers_.clear();
   process_.clear();
+  sync_.clear();
   state_ = State::unstarted;
   is_ready_ = false;
   for (const NodeId node : nodes_)
@@ -101,6 +105,11 @@ void Container::set_phase(Phase phase, Duration backoff) {
 
 void Container::set_pod_ready(bool is_pod_ready) {
   const bool is_ready = is_pod_ready && is_ready_;
+  if (pod_.is_terminating()) {
+    if (!is_ready)
+      for (const NodeId node : nodes_) deployment_of(node).stop_serving(node);
+    return;
+  }
   if (is_ready != deployments_.front()->instance(nodes_.front()).is_ready())
     set_phase(is_ready ? Phase::ready : Phase::not_ready);
 }
@@ -118,11 +127,43 @@ void Container::start() {
   if (is_held()) return;
   process_.clear();
   state_ = State::booting;
-  has_failed_probe_ = false;
+  has_failed_probe_ = is_noticed_ = false;
   set_phase(Phase::starting);
   for (Prober& prober : probers_) prober.on_process_started();
   process_.after(settings_.start_time, [this] { finish_start(); });
-  trigger_readiness_probes();
+  is_ready_ = false;
+  after_listing([this] {
+    is_noticed_ = true;
+    sync();
+  });
+  pod_.update();
+}
+
+// The listing begins a synchronisation, which covers a requested one.
+void Container::after_listing(std::function<void()> action) {
+  sync_.clear();
+  const Duration delay = clock_.until_noticed(world_.now());
+  delay == Duration() ? action() : process_.after(delay, std::move(action));
+}
+
+void Container::request_sync() {
+  sync_.clear();
+  const Duration delay = clock_.until_sync(world_.now());
+  delay == Duration() ? sync() : sync_.after(delay, [this] { sync(); });
+}
+
+// The kubelet stores a probe's initial verdict only now. That counts as a change, except for liveness. So a process
+// that fails its first readiness probe gets a second one at the next listing.
+void Container::on_first_turn(const Prober& prober) {
+  if (prober.settings().type != ProbeType::liveness && settings_.sync_period > Duration()) request_sync();
+}
+
+// Whenever the kubelet updates the status of a started container that is not ready, it probes at once.
+void Container::sync() {
+  clock_.note_sync(world_.now());
+  for (Prober& prober : probers_)
+    if (prober.settings().type == ProbeType::readiness && !prober.has_passed() && passes(ProbeType::startup))
+      prober.trigger();
   update_readiness();
 }
 
@@ -151,33 +192,40 @@ bool Container::passes(ProbeType type) const {
 }
 
 bool Container::may_probe(ProbeType type) const {
-  if (!is_alive() || pod_.is_terminating() || (stop_ != Stop::none && type != ProbeType::readiness)) return false;
+  if (!is_noticed() || (stop_ != Stop::none && type != ProbeType::readiness)) return false;
+  // The only question about a terminating pod is whether it still serves.
+  if (pod_.is_terminating() && (!is_ready_ || stop_ == Stop::signalled)) return false;
   return type == ProbeType::startup || passes(ProbeType::startup);
 }
 
-// Whenever the kubelet updates the status of a started container that is not ready, it probes at once.
-void Container::trigger_readiness_probes() {
-  if (!passes(ProbeType::startup)) return;
-  for (Prober& prober : probers_)
-    if (prober.settings().type == ProbeType::readiness && !prober.has_passed()) prober.trigger();
+// Each message that waits for a paused process counts as one connection. Linux queues one more than the backlog.
+bool Container::accepts_connection(NodeId node, std::int64_t listen_queue) {
+  const RecordId pause = world_.pause_of(node);
+  if (pause == kNoCause) return true;
+  if (std::exchange(counted_pause_, pause) != pause) unaccepted_probes_ = 0;
+  std::int64_t waiting = unaccepted_probes_;
+  world_.for_each_message([&](NodeId to, const Envelope&) { waiting += to == node ? 1 : 0; });
+  if (waiting > listen_queue) return false;
+  ++unaccepted_probes_;
+  return true;
 }
 
 void Container::update_readiness() {
-  is_ready_ = is_alive() && passes(ProbeType::startup) && passes(ProbeType::readiness);
+  is_ready_ = is_noticed() && passes(ProbeType::startup) && passes(ProbeType::readiness);
   pod_.update();
 }
 
 void Container::on_verdict(Prober& prober, bool is_timeout) {
   const deployment::ProbeSettings& probe = prober.settings();
   if (prober.has_passed() || probe.type == ProbeType::readiness) {
-    trigger_readiness_probes();
-    return update_readiness();
+    update_readiness();
+    return request_sync();
   }
   world_.record_event(prober.node(),
                       probe.type == ProbeType::liveness ? deployment::kLivenessFailed : deployment::kStartupFailed,
                       kNoNode, probe.failure_threshold, is_timeout ? 1 : 0);
   has_failed_probe_ = true;
-  begin_stop(settings_.grace);
+  begin_stop(probe.grace.value_or(settings_.grace));
 }
 
 // A kind that serves no requests responds as soon as it handles a message.
@@ -196,6 +244,7 @@ bool Container::intercepts(Context& ctx, const Envelope& envelope) {
 
 void Container::terminate(Duration grace) {
   set_phase(Phase::terminating);
+  is_ready_ = is_ready_ && is_alive();
   if (!is_alive()) return process_.clear();
   if (stop_ == Stop::none) return begin_stop(grace);
   process_.after(std::max(grace, kLeastGrace), [this] { finish(nodes_.front(), End::forced); });
@@ -235,6 +284,7 @@ void Container::finish(NodeId first, End how) {
   state_ = State::ended;
   stop_ = Stop::none;
   process_.clear();
+  sync_.clear();
   for (Prober& prober : probers_) prober.on_process_ended();
   world_.end_process(first, how);
   const RecordId cause = world_.current_event();
@@ -245,6 +295,13 @@ void Container::finish(NodeId first, End how) {
     world_.set_cause(cause);
   }
   if (is_machine_down_) return;
+  // The supervisor waits for an exit that it has asked for.
+  if (has_failed_probe_ || pod_.is_terminating()) return notice_exit();
+  after_listing([this] { notice_exit(); });
+}
+
+void Container::notice_exit() {
+  if (is_machine_down_) return;
   is_ready_ = false;
   if (!pod_.is_terminating()) restart_later();
   pod_.update();
@@ -252,8 +309,9 @@ void Container::finish(NodeId first, End how) {
 
 void Container::restart_later() {
   if (is_held()) return set_phase(Phase::not_ready);
-  const Duration delay =
-      has_failed_probe_ ? backoff_.after_failed_probe(world_.now()) : backoff_.after_exit(world_.now());
+  const Duration delay = RestartBackoff::until_successful_try(
+      has_failed_probe_ ? backoff_.after_failed_probe(world_.now()) : backoff_.after_exit(world_.now()),
+      std::min(settings_.sync_period * kSyncsPerRetry, settings_.backoff), *retry_draws_);
   if (delay > Duration()) set_phase(Phase::backing_off, delay);
   process_.after(delay, [this] { start(); });
 }

@@ -1,28 +1,32 @@
 // One process of a pod: its starts, probes, stops and restarts. It has several nodes if groups share it.
 //
 //   unstarted --> booting --start_time--> running --> ended --back-off--> booting
+//
+// The supervisor learns of a start or an exit only later (sync_clock.h). Until then, it reports what it knew before.
 #pragma once
 
 #include <list>
+#include <optional>
 #include <vector>
 
 #include "core/supervised_process.h"
 #include "supervisor/deployment.h"
 #include "supervisor/prober.h"
 #include "supervisor/restart_backoff.h"
+#include "supervisor/sync_clock.h"
 
 namespace orrery::supervisor {
 
 class Container final : public SupervisedProcess {
  public:
-  Container(World& world, Pod& pod) : world_(world), pod_(pod), process_(world), machine_(world) {}
+  Container(World& world, Pod& pod) : world_(world), pod_(pod), process_(world), machine_(world), sync_(world) {}
   // The first node decides how the process starts, stops and restarts.
   void add_node(Deployment& deployment, NodeId node);
 
   // For the pod.
   const deployment::Lifecycle& settings() const { return settings_; }
   bool is_alive() const { return state_ == State::booting || state_ == State::running; }
-  bool has_started() const { return state_ == State::running && passes(deployment::ProbeType::startup); }
+  bool has_started() const { return state_ == State::running && is_noticed_ && passes(deployment::ProbeType::startup); }
   bool is_ready() const { return is_ready_; }
   bool is_held() const { return !holders_.empty(); }
   // Before the run: the process is running and ready.
@@ -43,6 +47,11 @@ class Container final : public SupervisedProcess {
   void end_hold(NodeId node);
 
   // For its probers.
+  bool is_noticed() const { return is_noticed_ && is_alive(); }
+  // The prober has its first turn since the supervisor noticed the process.
+  void on_first_turn(const Prober& prober);
+  // Whether the node's kernel completes one more connection, which then waits in the listen queue of a paused process.
+  bool accepts_connection(NodeId node, std::int64_t listen_queue);
   bool may_probe(deployment::ProbeType type) const;
   std::int64_t next_probe_number() { return ++probe_count_; }
   void on_verdict(Prober& prober, bool is_timeout);
@@ -72,11 +81,14 @@ class Container final : public SupervisedProcess {
   void start();
   void finish_start();
   void load_policies(NodeId node);
-  void trigger_readiness_probes();
+  void after_listing(std::function<void()> action);
+  void request_sync();
+  void sync();
   void update_readiness();
   void begin_stop(Duration grace);
   void signal(Duration grace);
   void finish(NodeId first, life_cycle::End how);
+  void notice_exit();
   void restart_later();
   void lose_machine(Duration timeout);
 
@@ -89,14 +101,20 @@ class Container final : public SupervisedProcess {
   RestartBackoff backoff_;
   Agenda process_;  // cleared when a process starts or ends
   Agenda machine_;  // cleared when a failed machine is back
+  Agenda sync_;     // the requested synchronisation
+  SyncClock clock_;
+  std::optional<RandomStream> retry_draws_;
   State state_ = State::unstarted;
   Stop stop_ = Stop::none;
   Instant stop_deadline_;
   bool is_ready_ = false;  // as last reported; a failed machine reports nothing
+  bool is_noticed_ = true;  // the supervisor has seen the latest process
   bool has_failed_probe_ = false;
   bool is_machine_down_ = false;
   std::vector<NodeId> holders_;
   std::int64_t probe_count_ = 0;
+  RecordId counted_pause_ = kNoCause;
+  std::int64_t unaccepted_probes_ = 0;  // the tcp probes that have connected during that pause
   std::function<void(NodeId)> on_start_;
 };
 

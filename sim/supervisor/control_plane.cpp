@@ -8,7 +8,7 @@ ControlPlane::ControlPlane(const Scenario& scenario, const SystemGraph& system, 
     : supervisor_(scenario, system, world), rollouts_(scenario, supervisor_) {
   for (const std::unique_ptr<Deployment>& one : supervisor_.deployments())
     if (deployment::is_autoscaled(one->group().values))
-      autoscalers_.push_back(std::make_unique<Autoscaler>(world, *one, rollouts_.controller(one->group().name)));
+      autoscalers_.push_back(std::make_unique<Autoscaler>(supervisor_, *one, rollouts_.controller(one->group().name)));
 }
 
 ControlPlane::~ControlPlane() = default;

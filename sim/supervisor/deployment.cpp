@@ -15,6 +15,9 @@ Deployment::Deployment(World& world, const GroupSpec& group)
     const bool exists = instances_.size() < group.count();
     instances_.push_back({.node = node, .phase = exists ? Phase::ready : Phase::vacant, .is_initial = exists});
     endpoints_.is_listed.push_back(exists);
+    Place& place = places_[position(node)];
+    place.latest = place.known = exists ? Endpoint::ready : Endpoint::absent;
+    place.is_registered = exists;
   }
 }
 
@@ -67,8 +70,11 @@ void Deployment::set_phase(NodeId node, Phase phase, Duration backoff) {
   record_phase(instance, backoff);
   if (instance.is_ready() != (before == Phase::ready)) {
     instance.readiness_changed = world_.now();
-    publish_readiness(instance);
+    publish(node, instance.is_ready()           ? Endpoint::ready
+                  : phase == Phase::terminating ? Endpoint::serving
+                                                : Endpoint::absent);
   }
+  if (phase == Phase::vacant) stop_serving(node);
   if (phase != before) notify(node);
 }
 
@@ -90,21 +96,51 @@ void Deployment::record_phase(const Instance& instance, Duration backoff) {
   }
 }
 
+void Deployment::stop_serving(NodeId node) {
+  if (places_[position(node)].latest == Endpoint::serving) publish(node, Endpoint::absent);
+}
+
 // Callers know the state at the start of the run at once. Changes reach them in order, even if revisions differ in
 // their delays.
-void Deployment::publish_readiness(const Instance& instance) {
-  Place& place = places_[position(instance.node)];
-  const Duration delay = place.pod->is_announced() ? settings(instance.node).endpoint_delay : Duration();
-  place.published = std::max(place.published, world_.now() + delay);
-  const bool registers = instance.is_ready() && place.pod->is_announced();
-  const Duration registration = registers ? settings(instance.node).registration_delay : Duration();
-  const std::int64_t change = ++place.changes;
-  world_.schedule(place.published + registration, [this, node = instance.node, change, is_ready = instance.is_ready()] {
-    // A removal can overtake a registration, and so cancels it.
-    std::int64_t& applied = places_[position(node)].applied;
-    applied = std::max(applied, change);
-    if (applied == change) set_listed(node, is_ready);
+void Deployment::publish(NodeId node, Endpoint endpoint) {
+  Place& place = places_[position(node)];
+  const deployment::Lifecycle delays = place.pod->is_announced() ? settings(node) : deployment::Lifecycle();
+  place.latest = endpoint;
+  place.published = std::max(place.published, world_.now() + delays.endpoint_delay);
+  world_.schedule(place.published, [this, node, endpoint, registration = delays.registration_delay] {
+    learn(node, endpoint, registration);
   });
+}
+
+void Deployment::learn(NodeId node, Endpoint endpoint, Duration registration) {
+  Place& place = places_[position(node)];
+  place.known = endpoint;
+  const std::int64_t change = ++place.changes;
+  if (endpoint != Endpoint::serving) place.is_registered = endpoint == Endpoint::ready && registration == Duration();
+  // A removal can overtake a registration, and so cancels it.
+  if (endpoint == Endpoint::ready && !place.is_registered)
+    world_.schedule(world_.now() + registration, [this, &place, change] {
+      if (place.changes != change) return;
+      place.is_registered = true;
+      update_list();
+    });
+  update_list();
+}
+
+// While no pod is ready, kube-proxy uses those that terminate but still serve. Additions come first, so that the list
+// is never empty in between.
+void Deployment::update_list() {
+  const bool has_ready = std::ranges::count(places_, Endpoint::ready, &Place::known) > 0;
+  const RecordId cause = world_.current_event();
+  for (const bool is_listed : {true, false}) {
+    for (const NodeId node : group_.nodes) {
+      const Place& place = places_[position(node)];
+      const bool is_usable = place.is_registered && place.known == (has_ready ? Endpoint::ready : Endpoint::serving);
+      if (is_usable != is_listed) continue;
+      world_.set_cause(cause);
+      set_listed(node, is_listed);
+    }
+  }
 }
 
 void Deployment::set_listed(NodeId node, bool is_listed) {

@@ -69,10 +69,14 @@ class Deployment {
     const ParameterValues* values;
     std::vector<ConfigurationChange> policies;
   };
+  // The conditions of an endpoint in an EndpointSlice. `serving`: it terminates, but its pod is still ready.
+  enum class Endpoint : std::uint8_t { absent, serving, ready };
   struct Place {
     Pod* pod = nullptr;
-    Instant published;                      // when callers learn of the latest change in readiness
-    std::int64_t changes = 0, applied = 0;  // the numbers of the latest change, and of the latest that callers know
+    Endpoint latest = Endpoint::absent, known = Endpoint::absent;  // now, and as callers know it
+    Instant published;                                             // when callers learn of `latest`
+    std::int64_t changes = 0;                                      // of `known`
+    bool is_registered = false;                                    // at the load balancer
   };
 
   std::size_t position(NodeId node) const { return index(node) - index(group_.nodes.front()); }
@@ -82,7 +86,10 @@ class Deployment {
   void set_phase(NodeId node, Phase phase, Duration backoff);
   void notify(NodeId node);
   void record_phase(const Instance& instance, Duration backoff);
-  void publish_readiness(const Instance& instance);
+  void stop_serving(NodeId node);
+  void publish(NodeId node, Endpoint endpoint);
+  void learn(NodeId node, Endpoint endpoint, Duration registration);
+  void update_list();
   void set_listed(NodeId node, bool is_listed);
 
   World& world_;

@@ -87,8 +87,8 @@ bool Pod::is_held() const { return std::ranges::any_of(containers_, &Container::
 
 void Pod::update() {
   if (is_terminating()) agenda_.after({}, [this] { stop_in_order(); });
-  if (state_ != State::running) return;
-  launch_in_order();
+  if (state_ != State::running && !is_terminating()) return;
+  if (!is_terminating()) launch_in_order();
   const RecordId cause = world_.current_event();
   for (Container& container : containers_) {
     container.set_pod_ready(is_ready());

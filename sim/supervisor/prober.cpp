@@ -22,6 +22,7 @@ Prober::Prober(World& world, Container& container, NodeId node, const deployment
 
 void Prober::on_process_started() {
   verdict_.reset();
+  knows_process_ = false;
   not_before_ = world_.now() + settings_.initial_delay;
   start_ = world_.current_event();
 }
@@ -44,8 +45,13 @@ void Prober::tick() {
 }
 
 void Prober::probe() {
+  if (container_.is_noticed() && !std::exchange(knows_process_, true)) container_.on_first_turn(*this);
   is_overdue_ = open_ != 0;
   if (is_overdue_ || verdict_.is_final() || world_.now() < not_before_ || !container_.may_probe(settings_.type)) return;
+  if (settings_.handler == deployment::ProbeHandler::exec) {
+    world_.set_cause(start_);
+    return finish(Result::success);
+  }
   if (!world_.is_up(node_)) {
     world_.set_cause(start_);
     return finish(Result::refusal);
@@ -54,8 +60,15 @@ void Prober::probe() {
   open_ = container_.next_probe_number();
   arrival_ = kNoCause;
   open_probe_.after(settings_.timeout, [this] { time_out(); });
+  if (settings_.handler == deployment::ProbeHandler::tcp) return connect();
   // A throttled process reads its socket when it has quota again.
   open_probe_.after(std::max(world_.throttled_until(node_) - world_.now(), Duration()), [this] { send(); });
+}
+
+// A process that drains has closed its socket. At a full listen queue, the kernel does not answer.
+void Prober::connect() {
+  if (world_.context_of(node_).is_stopping()) return finish(Result::error);
+  if (container_.accepts_connection(node_, settings_.listen_queue)) finish(Result::success);
 }
 
 void Prober::send() {

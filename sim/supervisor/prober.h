@@ -1,5 +1,6 @@
 // Sends one probe of one instance in each period. A probe is a message from the node to itself, so no link fault
-// affects it. The clock of the periods runs on across restarts, and at most one probe is open.
+// affects it. A tcp or exec probe does not reach the node. The clock of the periods runs on across restarts, and at
+// most one probe is open.
 #pragma once
 
 #include <cstdint>
@@ -34,6 +35,7 @@ class Prober {
 
   void tick();
   void probe();
+  void connect();
   void send();
   void time_out();
   void finish(Result result);
@@ -47,6 +49,7 @@ class Prober {
   Instant not_before_;
   std::int64_t open_ = 0;        // the number of the open probe, if any
   bool is_overdue_ = false;      // a period has ended while it was open
+  bool knows_process_ = true;    // it has had a turn since the supervisor noticed the process
   RecordId start_ = kNoCause;    // of the process
   RecordId arrival_ = kNoCause;  // of the open probe
 };

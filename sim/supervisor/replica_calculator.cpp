@@ -44,24 +44,22 @@ struct ReplicaCalculator::Sum {
   int instances = 0;
 };
 
-bool ReplicaCalculator::is_relative_to_request() const {
-  return target_.metric == ScalingTarget::Metric::cpu || target_.metric == ScalingTarget::Metric::memory;
-}
-
 // Kubernetes rounds the mean down to a whole number, which can change the result by one instance.
 double ReplicaCalculator::ratio_of(const Sum& sum) const {
-  const double mean = is_relative_to_request() ? sum.usage * 100 / sum.requests : sum.usage / sum.instances;
+  const double mean = target_.is_relative_to_request() ? sum.usage * 100 / sum.requests : sum.usage / sum.instances;
   return std::floor(mean) / static_cast<double>(target_.value);
 }
 
 std::int64_t ReplicaCalculator::usage_when_busy(const InstanceUsage& instance) const {
-  return is_relative_to_request() ? instance.request * std::max<std::int64_t>(100, target_.value) / 100 : target_.value;
+  return target_.is_relative_to_request() ? instance.request * std::max<std::int64_t>(100, target_.value) / 100
+                                          : target_.value;
 }
 
 std::optional<int> ReplicaCalculator::for_usage(int current, std::span<const InstanceUsage> instances) const {
   Sum measured;
   for (const InstanceUsage& instance : instances) {
-    if (instance.state != UsageState::ignored && is_relative_to_request() && instance.request == 0) return std::nullopt;
+    if (instance.state != UsageState::ignored && target_.is_relative_to_request() && instance.request == 0)
+      return std::nullopt;
     if (instance.state == UsageState::measured) measured.add(instance, instance.value);
   }
   if (measured.instances == 0) return std::nullopt;

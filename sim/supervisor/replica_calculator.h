@@ -45,7 +45,6 @@ class ReplicaCalculator {
  private:
   struct Sum;
 
-  bool is_relative_to_request() const;
   bool tolerates(double ratio) const { return 1 - tolerance_ <= ratio && ratio <= 1 + tolerance_; }
   double ratio_of(const Sum& sum) const;
   std::int64_t usage_when_busy(const InstanceUsage& instance) const;

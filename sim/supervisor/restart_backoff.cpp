@@ -2,7 +2,16 @@
 
 #include <algorithm>
 
+#include "services/protocol/stretched.h"
+
 namespace orrery::supervisor {
+
+Duration RestartBackoff::until_successful_try(Duration backoff, Duration least_wait, RandomStream& random) {
+  if (least_wait == Duration()) return backoff;
+  Duration waited;
+  while (waited < backoff) waited = waited + stretched(least_wait, 1 + random.uniform_positive() / 2);
+  return waited;
+}
 
 Duration RestartBackoff::after_exit(Instant now) { return restart_after(now, current(now)); }
 

@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "core/random.h"
 #include "core/time.h"
 
 namespace orrery::supervisor {
@@ -13,6 +14,10 @@ class RestartBackoff {
 
   RestartBackoff() = default;
   RestartBackoff(Duration first, Duration longest) : first_(first), longest_(longest) {}
+
+  // No timer ends a back-off. The kubelet tries again after random waits of 1 to 1.5 times `least_wait`, and the first
+  // try after the back-off restarts the process. Without a wait, that is `backoff` itself.
+  static Duration until_successful_try(Duration backoff, Duration least_wait, RandomStream& random);
 
   // The delay after a process has ended by itself or by a fault.
   Duration after_exit(Instant now);

@@ -29,6 +29,7 @@ class UsageMeter final : private Sink {
   // Before the run, which it must outlive.
   UsageMeter(World& world, const Deployment& deployment);
 
+  const Deployment& deployment() const { return deployment_; }
   // By the position in the group.
   std::vector<UsageReading> read();
   // Of a consumer group. See LagSurvey::lag.

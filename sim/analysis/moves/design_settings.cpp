@@ -22,7 +22,8 @@ constexpr std::string_view kGivenSettings =
     "poison_key poison_time "
     "hand_over projection.poison_key translation noise like breaker.like status upstream_log config tls authorization "
     "peer_authentication deployment.provision_time deployment.start_time deployment.endpoint_delay "
-    "deployment.registration_delay deployment.machine_timeout deployment.memory deployment.resources";
+    "deployment.registration_delay deployment.machine_timeout deployment.sync_period deployment.memory "
+    "deployment.resources";
 // These can be tuned. Without them, the run would only stop modelling a part of the system.
 constexpr std::string_view kNeededSections[] = {"deployment", "election", "certificate", "connection_pool"};
 

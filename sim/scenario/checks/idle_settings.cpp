@@ -44,18 +44,34 @@ void check_drop_expired(LoadContext& load, const YamlNode& written, const GroupS
           : "'queue.drop_expired' has no effect: every call to this group has propagate_deadline: false");
 }
 
+// Whether the autoscaler of the group's pods compares the group's use with its request.
+bool is_request_read(const GroupSpec& group, deployment::ScalingTarget::Metric metric) {
+  const GroupSpec* scaled = group.beside.empty() ? &group : system_of(group.values).find(group.beside);
+  if (scaled == nullptr || !deployment::is_autoscaled(scaled->values)) return false;
+  const auto reads = [&](const deployment::ScalingTarget& target) {
+    return target.metric == metric && target.is_relative_to_request();
+  };
+  return std::ranges::any_of(deployment::read_autoscale_settings(scaled->values).targets, reads) &&
+         std::ranges::count(deployment::measured_groups(*scaled, metric), &group) > 0;
+}
+
 void check_requests(LoadContext& load, const YamlNode& written, const GroupSpec& group) {
   using deployment::ScalingTarget;
-  std::vector<ScalingTarget> targets;
-  if (deployment::is_autoscaled(group.values)) targets = deployment::read_autoscale_settings(group.values).targets;
+  const YamlEntry* section = written.find("deployment");
+  if (section == nullptr) return;
   for (const auto& [name, metric] :
        {std::pair("cpu", ScalingTarget::Metric::cpu), std::pair("memory", ScalingTarget::Metric::memory)}) {
     const std::string path = fmt::format("deployment.resources.requests.{}", name);
-    const YamlEntry* entry = entry_at(written, path);
-    if (entry == nullptr || !group.values.has(path)) continue;
-    std::string& warning = load.conditional.emplace_back(entry->key_place, "").second;
-    if (std::ranges::count(targets, metric, &ScalingTarget::metric) == 0)
-      warning = fmt::format("'{}' has no effect without 'deployment.autoscale.{}'", path, name);
+    const bool is_read = is_request_read(group, metric);
+    if (const YamlEntry* entry = entry_at(written, path); entry != nullptr && group.values.has(path))
+      load.conditional.emplace_back(
+          entry->key_place,
+          is_read ? "" : fmt::format("'{}' has no effect without 'deployment.autoscale.{}'", path, name));
+    else if (is_read && deployment::requested_amount(group.values, metric) == 0)
+      load.conditional.emplace_back(
+          section->key_place,
+          fmt::format("the autoscaler of '{}' cannot scale by {}, because this group lacks '{}', as in Kubernetes",
+                      group.beside, name, path));
   }
 }
 

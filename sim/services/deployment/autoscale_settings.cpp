@@ -12,6 +12,10 @@ namespace orrery::deployment {
 namespace {
 
 constexpr std::string_view kPolicyPeriod = "15s";
+constexpr std::string_view kWholePod = "pod";
+constexpr std::string_view kMeasuredHelp =
+    "Whose use and request count: a group `beside` this one, or `pod` for the sum over this group and all of those. If "
+    "unset, only this group counts";
 
 std::string autoscale_path(std::string_view key) { return fmt::format("deployment.autoscale.{}", key); }
 
@@ -24,6 +28,10 @@ std::vector<ScalingTarget> read_scaling_targets(const ParameterValues& values) {
   };
   if (values.has("deployment.autoscale.cpu")) add(cpu, values.number("deployment.autoscale.cpu"));
   if (values.has("deployment.autoscale.memory")) add(memory, values.number("deployment.autoscale.memory"));
+  if (const char* path = "deployment.autoscale.cpu_per_instance"; values.has(path))
+    targets.push_back({cpu, std::llround(1000 * values.number(path)), true});
+  if (const char* path = "deployment.autoscale.memory_per_instance"; values.has(path))
+    targets.push_back({memory, static_cast<std::int64_t>(values.size(path)), true});
   if (values.has("deployment.autoscale.workers")) add(workers, values.number("deployment.autoscale.workers"));
   if (values.has("deployment.autoscale.lag")) targets.push_back({lag, values.integer("deployment.autoscale.lag")});
   if (targets.empty()) add(resource_spec(values).cpu_request > 0 ? cpu : workers, kDefaultShare);
@@ -47,18 +55,30 @@ ScalingRules read_scaling_rules(const ParameterValues& values, std::string_view 
   return rules;
 }
 
-const char* scaling_target_misfit(const GroupSpec& group, ScalingTarget::Metric metric) {
-  const ResourceSpec resources = resource_spec(group.values);
+// For a target of cpu or memory. A container that lacks a request only leaves a whole pod without the metric.
+const char* container_misfit(const GroupSpec& container, const ScalingTarget& target) {
+  const bool lacks_request = target.is_relative_to_request() && requested_amount(container.values, target.metric) == 0;
+  if (target.metric == ScalingTarget::Metric::cpu) {
+    if (!container.kind->uses.service_time) return ".cpu: this kind has no service time, so it uses no CPU";
+    if (!lacks_request) return nullptr;
+    return ".cpu: the target is relative to the CPU request; set deployment.resources.requests.cpu, such as 500m";
+  }
+  if (!lacks_request && container.values.has("deployment.memory")) return nullptr;
+  if (target.is_absolute) return ".memory_per_instance: set deployment.memory, which says how much an instance uses";
+  return ".memory: the target compares use and request; set deployment.memory and "
+         "deployment.resources.requests.memory";
+}
+
+const char* scaling_target_misfit(const GroupSpec& group, const ScalingTarget& target) {
   const bool processes_events = effect_of(*group.kind) == ConsumerRole::Effect::calls;
-  switch (metric) {
+  switch (target.metric) {
     case ScalingTarget::Metric::cpu:
-      if (!group.kind->uses.service_time) return ".cpu: this kind has no service time, so it uses no CPU";
-      if (resources.cpu_request > 0) break;
-      return ".cpu: the target is relative to the CPU request; set deployment.resources.requests.cpu, such as 500m";
     case ScalingTarget::Metric::memory:
-      if (resources.memory_request > 0 && group.values.has("deployment.memory")) break;
-      return ".memory: the target compares use and request; set deployment.memory and "
-             "deployment.resources.requests.memory";
+      if (const auto measured = measured_groups(group, target.metric); !measured.empty())
+        return container_misfit(*measured.front(), target);
+      return target.metric == ScalingTarget::Metric::cpu
+                 ? ".cpu_of: expected `pod`, this group, or a group beside it that has a `deployment`"
+                 : ".memory_of: expected `pod`, this group, or a group beside it that has a `deployment`";
     case ScalingTarget::Metric::workers:
       if (group.values.has("workers") && is_unlimited(group.values.integer("workers")))
         return ": unlimited workers are never busy enough; give `workers` a number, or use another target";
@@ -85,6 +105,12 @@ std::span<const Parameter> autoscale_settings() {
        "Target for the mean CPU use, relative to resources.requests.cpu"},
       {"deployment.autoscale.memory", ParameterType::ratio, "none", "1%..10000%",
        "Target for the mean memory use, relative to resources.requests.memory"},
+      {"deployment.autoscale.cpu_per_instance", ParameterType::cores, "none", "1m..1024",
+       "Target for the mean CPU use, whatever the request (Kubernetes' AverageValue)"},
+      {"deployment.autoscale.memory_per_instance", ParameterType::memory, "none", "1Ki..64Ti",
+       "Target for the mean memory use, whatever the request (Kubernetes' AverageValue)"},
+      {"deployment.autoscale.cpu_of", ParameterType::label, "none", "", kMeasuredHelp},
+      {"deployment.autoscale.memory_of", ParameterType::label, "none", "", kMeasuredHelp},
       {"deployment.autoscale.workers", ParameterType::percent, "none", "1%..100%",
        "Target for the mean share of busy workers, including those that wait for a call"},
       {"deployment.autoscale.lag", ParameterType::integer, "none", "1..1000000000",
@@ -142,6 +168,28 @@ AutoscaleSettings read_autoscale_settings(const ParameterValues& values) {
           .has_behavior = values.has("deployment.autoscale.scale_up") || values.has("deployment.autoscale.scale_down")};
 }
 
+// A group that shares the application's process is part of the application's figures.
+std::vector<const GroupSpec*> measured_groups(const GroupSpec& group, ScalingTarget::Metric metric) {
+  const std::string path = autoscale_path(metric == ScalingTarget::Metric::cpu ? "cpu_of" : "memory_of");
+  const bool is_resource = metric == ScalingTarget::Metric::cpu || metric == ScalingTarget::Metric::memory;
+  if (!is_resource || !group.values.has(path)) return {&group};
+  const auto is_named = [&](const GroupSpec& one) {
+    return group.values.word(path) == kWholePod || group.values.word(path) == one.name;
+  };
+  std::vector<const GroupSpec*> measured;
+  if (is_named(group)) measured.push_back(&group);
+  for (const GroupSpec& other : system_of(group.values).groups())
+    if (other.beside == group.name && is_named(other) && is_supervised(other.values) &&
+        !other.values.boolean("deployment.same_process"))
+      measured.push_back(&other);
+  return measured;
+}
+
+std::int64_t requested_amount(const ParameterValues& values, ScalingTarget::Metric metric) {
+  const ResourceSpec spec = resource_spec(values);
+  return metric == ScalingTarget::Metric::cpu ? std::llround(1000 * spec.cpu_request) : spec.memory_request;
+}
+
 std::string autoscale_misfit(const GroupSpec& group) {
   const ParameterValues& values = group.values;
   if (!is_autoscaled(values)) return {};
@@ -150,8 +198,7 @@ std::string autoscale_misfit(const GroupSpec& group) {
     return fmt::format("deployment.autoscale.min: must not exceed max, which is {}", autoscale.max);
   bool has_mean = false;
   for (const ScalingTarget& target : autoscale.targets) {
-    if (const char* text = scaling_target_misfit(group, target.metric))
-      return fmt::format("deployment.autoscale{}", text);
+    if (const char* text = scaling_target_misfit(group, target)) return fmt::format("deployment.autoscale{}", text);
     has_mean =
         has_mean || target.metric == ScalingTarget::Metric::cpu || target.metric == ScalingTarget::Metric::workers;
   }

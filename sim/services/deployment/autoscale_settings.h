@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/parameters.h"
+#include "kit/system_graph.h"
 
 namespace orrery::deployment {
 
@@ -13,8 +13,12 @@ struct ScalingTarget {
   static constexpr double kAllWorkers = 1000;
 
   Metric metric = Metric::cpu;
-  // cpu and memory: percent of the request; workers: a part of kAllWorkers; lag: messages per instance.
+  // cpu and memory: percent of the request, or else millicores and bytes; workers: a part of kAllWorkers; lag: messages
+  // per instance.
   std::int64_t value = 0;
+  bool is_absolute = false;  // a target for cpu or memory that does not depend on the request
+
+  bool is_relative_to_request() const { return !is_absolute && (metric == Metric::cpu || metric == Metric::memory); }
 };
 
 // The largest change within a period.
@@ -49,5 +53,10 @@ struct AutoscaleSettings {
 inline bool is_autoscaled(const ParameterValues& values) { return values.has("deployment.autoscale"); }
 // `values` are those of an autoscaled group.
 AutoscaleSettings read_autoscale_settings(const ParameterValues& values);
+// The groups whose use adds up to the metric of an autoscaled group. Empty if `cpu_of` or `memory_of` names no
+// container of its pods.
+std::vector<const GroupSpec*> measured_groups(const GroupSpec& group, ScalingTarget::Metric metric);
+// The request for cpu in millicores, or for memory in bytes; 0 if there is none.
+std::int64_t requested_amount(const ParameterValues& values, ScalingTarget::Metric metric);
 
 }  // namespace orrery::deployment

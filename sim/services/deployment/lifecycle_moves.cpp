@@ -55,7 +55,7 @@ std::vector<Change> relaxed_probe_changes(const Site& site) {
   Draft shallow(site), patient(site);
   for (const std::string probe : {"deployment.liveness_probe", "deployment.readiness_probe"}) {
     if (!values.has(probe)) continue;
-    if (site.group.kind->server) {
+    if (site.group.kind->server && values.word(probe + ".type") == "request") {
       shallow.set(site.group, probe + ".queued", "false");
       shallow.set(site.group, probe + ".operation", "health");
     }

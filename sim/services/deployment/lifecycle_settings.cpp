@@ -13,6 +13,11 @@ namespace {
 constexpr std::string_view kHealthOperation = "health";
 constexpr std::string_view kProbeOperationHelp =
     "Operation that a service runs for the probe, with its calls. `health` runs only if `handles` has it";
+constexpr std::string_view kProbeHandlers = "request|tcp|exec";
+constexpr std::string_view kProbeHandlerHelp =
+    "The server answers a `request`. The kernel accepts a `tcp` probe, even for a hung process. An `exec` probe passes "
+    "while the process exists";
+constexpr std::string_view kProbeGraceHelp = "Replaces deployment.grace for the stop after this probe has failed";
 
 std::string probe_section(ProbeType type) {
   constexpr std::string_view kNames[] = {"liveness", "readiness", "startup"};
@@ -21,14 +26,23 @@ std::string probe_section(ProbeType type) {
 
 ProbeSettings read_probe(const ParameterValues& values, ProbeType type) {
   const std::string section = probe_section(type);
+  const std::string_view word = values.word(section + ".type");
+  const ProbeHandler handler = word == "tcp"    ? ProbeHandler::tcp
+                               : word == "exec" ? ProbeHandler::exec
+                                                : ProbeHandler::request;
   ProbeSettings probe{.type = type,
+                      .handler = handler,
                       .period = values.duration(section + ".period"),
                       .timeout = values.duration(section + ".timeout"),
                       .initial_delay = values.duration(section + ".initial_delay"),
                       .failure_threshold = values.integer(section + ".failure_threshold"),
-                      .is_queued = values.boolean(section + ".queued"),
-                      .operation = Name(kept_text(values.word(section + ".operation")))};
-  if (type == ProbeType::readiness) probe.success_threshold = values.integer(section + ".success_threshold");
+                      .is_queued = handler == ProbeHandler::request && values.boolean(section + ".queued"),
+                      .operation = Name(kept_text(values.word(section + ".operation"))),
+                      .listen_queue = values.integer("deployment.listen_queue")};
+  if (type == ProbeType::readiness)
+    probe.success_threshold = values.integer(section + ".success_threshold");
+  else if (values.has(section + ".grace"))
+    probe.grace = values.duration(section + ".grace");
   if (probe.operation.text() == kHealthOperation)
     probe.operation = probe.is_queued ? handler_of_path(spec_of(values), kHealthOperation) : Name();
   return probe;
@@ -41,7 +55,7 @@ bool is_at_default(const ParameterValues& values, std::string_view path) {
 // A process has one start, one stop and one back-off.
 std::string shared_process_misfit(const ParameterValues& values) {
   for (const std::string_view key : {"provision_time", "start_time", "restart.backoff", "restart.max_backoff",
-                                     "machine_timeout", "pre_stop", "grace"}) {
+                                     "sync_period", "machine_timeout", "pre_stop", "grace"}) {
     const std::string path = fmt::format("deployment.{}", key);
     if (!is_at_default(values, path)) return path + ": with same_process, set it on the group that this one is beside";
   }
@@ -57,6 +71,7 @@ std::span<const Parameter> lifecycle_settings() {
       {"deployment.start_time", ParameterType::duration, "0s", "0s..24h",
        "Time for which a new or restarted process refuses connections"},
       {"deployment.liveness_probe", ParameterType::section, "none", "", "Restarts an instance that fails this probe"},
+      {"deployment.liveness_probe.type", ParameterType::choice, "request", kProbeHandlers, kProbeHandlerHelp},
       {"deployment.liveness_probe.period", ParameterType::duration, "10s", "10ms..24h", "Time between two probes"},
       {"deployment.liveness_probe.timeout", ParameterType::duration, "1s", "1ms..24h",
        "Time after which a probe without a response fails"},
@@ -67,8 +82,10 @@ std::span<const Parameter> lifecycle_settings() {
       {"deployment.liveness_probe.queued", ParameterType::boolean, "true", "",
        "The probe waits for a worker like any request. Otherwise a running process responds at once"},
       {"deployment.liveness_probe.operation", ParameterType::label, "health", "", kProbeOperationHelp},
+      {"deployment.liveness_probe.grace", ParameterType::duration, "none", "0s..24h", kProbeGraceHelp},
       {"deployment.readiness_probe", ParameterType::section, "none", "",
        "Keeps callers away from an instance that fails this probe"},
+      {"deployment.readiness_probe.type", ParameterType::choice, "request", kProbeHandlers, kProbeHandlerHelp},
       {"deployment.readiness_probe.period", ParameterType::duration, "10s", "10ms..24h", "Time between two probes"},
       {"deployment.readiness_probe.timeout", ParameterType::duration, "1s", "1ms..24h",
        "Time after which a probe without a response fails"},
@@ -83,6 +100,7 @@ std::span<const Parameter> lifecycle_settings() {
        "Number of consecutive successes after which the instance is ready"},
       {"deployment.startup_probe", ParameterType::section, "none", "",
        "Suspends the other probes until it succeeds, and restarts an instance that fails it"},
+      {"deployment.startup_probe.type", ParameterType::choice, "request", kProbeHandlers, kProbeHandlerHelp},
       {"deployment.startup_probe.period", ParameterType::duration, "10s", "10ms..24h", "Time between two probes"},
       {"deployment.startup_probe.timeout", ParameterType::duration, "1s", "1ms..24h",
        "Time after which a probe without a response fails"},
@@ -93,9 +111,15 @@ std::span<const Parameter> lifecycle_settings() {
       {"deployment.startup_probe.queued", ParameterType::boolean, "true", "",
        "The probe waits for a worker like any request. Otherwise a running process responds at once"},
       {"deployment.startup_probe.operation", ParameterType::label, "health", "", kProbeOperationHelp},
+      {"deployment.startup_probe.grace", ParameterType::duration, "none", "0s..24h", kProbeGraceHelp},
+      {"deployment.listen_queue", ParameterType::integer, "4096", "1..1000000",
+       "Backlog of the listening socket. A `tcp` probe of a paused process fails once more connections wait"},
+      {"deployment.sync_period", ParameterType::duration, "1s", "0s..1min",
+       "Time between two looks of the supervisor at its processes. With 0s, it notices each start and exit at once"},
       {"deployment.restart.backoff", ParameterType::duration, "10s", "1ms..24h",
-       "Delay of the second restart; the first is immediate. It doubles each time"},
-      {"deployment.restart.max_backoff", ParameterType::duration, "5min", "1ms..24h", "Longest delay of a restart"},
+       "Least delay of the second restart; the first has none. It doubles each time"},
+      {"deployment.restart.max_backoff", ParameterType::duration, "5min", "1ms..24h",
+       "Longest back-off before a restart"},
       {"deployment.endpoint_delay", ParameterType::duration, "1s", "0s..24h",
        "Time until callers learn of a change in readiness"},
       {"deployment.registration_delay", ParameterType::duration, "0s", "0s..24h",
@@ -139,6 +163,7 @@ Lifecycle lifecycle_of(const ParameterValues& values, const ParameterValues& app
   Lifecycle result;
   result.is_supervised = is_supervised(values);
   const ParameterValues& pod = result.is_supervised ? values : application;
+  result.sync_period = pod.duration("deployment.sync_period");
   result.backoff = pod.duration("deployment.restart.backoff");
   result.max_backoff = pod.duration("deployment.restart.max_backoff");
   result.endpoint_delay = pod.duration("deployment.endpoint_delay");

@@ -139,11 +139,13 @@ std::vector<Change> headroom_changes(const Site& site) {
   if (!deployment::is_autoscaled(group.values)) return {};
   const deployment::AutoscaleSettings now = deployment::read_autoscale_settings(group.values);
   Draft draft(site);
-  for (const auto& [metric, value] : now.targets) {
+  for (const auto& [metric, value, is_absolute] : now.targets) {
     if (metric == ScalingTarget::Metric::cpu)
-      draft.set(group, "deployment.autoscale.cpu", fmt::format("{}%", value / 2));
+      draft.set(group, is_absolute ? "deployment.autoscale.cpu_per_instance" : "deployment.autoscale.cpu",
+                fmt::format("{}{}", value / 2, is_absolute ? "m" : "%"));
     if (metric == ScalingTarget::Metric::memory)
-      draft.set(group, "deployment.autoscale.memory", fmt::format("{}%", value / 2));
+      draft.set(group, is_absolute ? "deployment.autoscale.memory_per_instance" : "deployment.autoscale.memory",
+                fmt::format("{}{}", value / 2, is_absolute ? "" : "%"));
     if (metric == ScalingTarget::Metric::lag) draft.set(group, "deployment.autoscale.lag", std::to_string(value / 2));
     if (metric == ScalingTarget::Metric::workers)
       draft.set(group, "deployment.autoscale.workers",

@@ -13,6 +13,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/settings.h"
+#include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/trees.h"
 #include "text/replace.h"
@@ -51,6 +52,22 @@ void pin_to_first_instance(YamlNode& fault, const YamlNode& start, const YamlNod
         group += "-1";
 }
 
+// The goals of released challenges were set for a supervisor that acts at once, and their designs must keep their
+// points. So the supervisor has a delay only where the challenge gives it one.
+void default_to_immediate_supervisors(YamlNode& tree) {
+  Reporter unread;
+  const YamlNode expanded = expanded_tree(tree, unread), immediate = text_node("0s");
+  const YamlNode* system = child(expanded, "system");
+  if (system == nullptr) return;
+  for (const YamlEntry& group : system->entries) {
+    const YamlNode* section = child(group.value, "deployment");
+    if (section == nullptr || !section->is_map() || child(*section, "sync_period") != nullptr) continue;
+    if (read_boolean(text_at(*section, "same_process")).value_or(false)) continue;
+    if (const auto setting = find_setting(tree, fmt::format("system.{}.deployment.sync_period", group.key), &immediate))
+      apply_setting(tree, *setting, immediate);
+  }
+}
+
 // With the challenge's names.
 YamlNode stage_tree(const Challenge& challenge, const Stage& stage, const Design& design, Reporter& reporter) {
   YamlNode tree = design.names.given(design.tree);
@@ -77,6 +94,7 @@ YamlNode stage_tree(const Challenge& challenge, const Stage& stage, const Design
       else
         reporter.error(change.key_place, setting.error().text, setting.error().note);
     }
+  default_to_immediate_supervisors(tree);
   return tree;
 }
 
