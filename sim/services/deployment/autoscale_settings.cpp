@@ -12,10 +12,9 @@ namespace orrery::deployment {
 namespace {
 
 constexpr std::string_view kPolicyPeriod = "15s";
-constexpr std::string_view kWholePod = "pod";
+constexpr std::string_view kWholePod = "pod", kItself = "itself";
 constexpr std::string_view kMeasuredHelp =
-    "Whose use and request count: a group `beside` this one, or `pod` for the sum over this group and all of those. If "
-    "unset, only this group counts";
+    "Whose use and request count: this group `itself`, a group `beside` it, or `pod` for the sum over all of these";
 
 std::string autoscale_path(std::string_view key) { return fmt::format("deployment.autoscale.{}", key); }
 
@@ -77,8 +76,8 @@ const char* scaling_target_misfit(const GroupSpec& group, const ScalingTarget& t
       if (const auto measured = measured_groups(group, target.metric); !measured.empty())
         return container_misfit(*measured.front(), target);
       return target.metric == ScalingTarget::Metric::cpu
-                 ? ".cpu_of: expected `pod`, this group, or a group beside it that has a `deployment`"
-                 : ".memory_of: expected `pod`, this group, or a group beside it that has a `deployment`";
+                 ? ".cpu_of: expected `itself`, `pod`, or a group beside it that has a `deployment`"
+                 : ".memory_of: expected `itself`, `pod`, or a group beside it that has a `deployment`";
     case ScalingTarget::Metric::workers:
       if (group.values.has("workers") && is_unlimited(group.values.integer("workers")))
         return ": unlimited workers are never busy enough; give `workers` a number, or use another target";
@@ -109,8 +108,8 @@ std::span<const Parameter> autoscale_settings() {
        "Target for the mean CPU use, whatever the request (Kubernetes' AverageValue)"},
       {"deployment.autoscale.memory_per_instance", ParameterType::memory, "none", "1Ki..64Ti",
        "Target for the mean memory use, whatever the request (Kubernetes' AverageValue)"},
-      {"deployment.autoscale.cpu_of", ParameterType::label, "none", "", kMeasuredHelp},
-      {"deployment.autoscale.memory_of", ParameterType::label, "none", "", kMeasuredHelp},
+      {"deployment.autoscale.cpu_of", ParameterType::label, kItself, "", kMeasuredHelp},
+      {"deployment.autoscale.memory_of", ParameterType::label, kItself, "", kMeasuredHelp},
       {"deployment.autoscale.workers", ParameterType::percent, "none", "1%..100%",
        "Target for the mean share of busy workers, including those that wait for a call"},
       {"deployment.autoscale.lag", ParameterType::integer, "none", "1..1000000000",
@@ -172,7 +171,7 @@ AutoscaleSettings read_autoscale_settings(const ParameterValues& values) {
 std::vector<const GroupSpec*> measured_groups(const GroupSpec& group, ScalingTarget::Metric metric) {
   const std::string path = autoscale_path(metric == ScalingTarget::Metric::cpu ? "cpu_of" : "memory_of");
   const bool is_resource = metric == ScalingTarget::Metric::cpu || metric == ScalingTarget::Metric::memory;
-  if (!is_resource || !group.values.has(path)) return {&group};
+  if (!is_resource || group.values.word(path) == kItself) return {&group};
   const auto is_named = [&](const GroupSpec& one) {
     return group.values.word(path) == kWholePod || group.values.word(path) == one.name;
   };
