@@ -1,4 +1,5 @@
 """A second model of the kubelet's rules for one idle container. It shares no code with the supervisor.
+Its kubelet acts at once; tests/measured checks the delay against a real one.
 
 Times are in seconds. The model has no queue of events: it keeps deadlines, and always handles the earliest.
 """

@@ -36,6 +36,7 @@ def random_kubelet(seed: int) -> Kubelet:
 def scenario_of(model: Kubelet) -> Settings:
     """A rollout creates the instance, because the periods of an initial one begin at a random time."""
     section: Settings = {key: f"{time:.6f}s" for key, time in model.times.items()}
+    section["sync_period"] = "0s"
     section["restart"] = {key: section.pop(key) for key in ("backoff", "max_backoff")}
     for name, probe in model.probes.items():
         written: Settings = {key: f"{getattr(probe, key):.6f}s" for key in ("period", "timeout", "initial_delay")}

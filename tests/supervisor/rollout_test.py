@@ -12,7 +12,7 @@ from rollout_bounds import EVENTS, Observer, random_rollouts
 DRAWS = int(os.environ.get("ORRERY_DRAWS", 0))
 # A new instance is ready after just over 1 s.
 CAREFUL = {"start_time": "900ms", "readiness_probe": {"period": "500ms"}, "endpoint_delay": "200ms",
-           "pre_stop": "500ms"}
+           "pre_stop": "500ms", "sync_period": "0s"}
 NEVER_READY = {"deployment.start_time": "1h"}
 
 

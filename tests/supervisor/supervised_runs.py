@@ -13,7 +13,8 @@ WORKER = {"kind": "subscriber", "subscribes_to": "events"}
 
 
 def service(**deployment: Any) -> Settings:
-    return {"kind": "service", "deployment": deployment}
+    """Its supervisor acts at once, so that times are exact. kubernetes_test.py tests the delay."""
+    return {"kind": "service", "deployment": ({} if "same_process" in deployment else {"sync_period": "0s"}) | deployment}
 
 
 def fault(at: float, verb: str, target: str = "web", lasts: float = 0, **options: Any) -> Settings:
@@ -26,7 +27,7 @@ def pod(**sidecar: Any) -> Settings:
             "web": service(start_time="1s", pre_stop="2s", readiness_probe=FAST) | {
                 "calls": {"proxy": {"balance": "own", "timeout": "500ms"}}},
             "proxy": {"kind": "ambassador", "beside": "web", "calls": {"db": {"timeout": "500ms"}},
-                      "deployment": {"start_time": "4s", **sidecar}}}
+                      "deployment": {"sync_period": "0s", "start_time": "4s", **sidecar}}}
 
 
 class SupervisedRuns(ProgramTest):

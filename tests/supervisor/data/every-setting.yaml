@@ -10,6 +10,7 @@ system:
     service_time: 40ms
     deployment:
       start_time: 300ms
+      sync_period: 0s
       endpoint_delay: 100ms
       pre_stop: 200ms
       restart: { backoff: 200ms }
@@ -24,7 +25,7 @@ system:
         period: 500ms
         scale_up: { instances: 1, instances_period: 1s, percent: 100%, percent_period: 2s }
         scale_down: { stabilization: 1s, instances: 1, instances_period: 1s, percent: 50%, percent_period: 2s }
-  proxy: { kind: service, count: 2, beside: web, deployment: {} }
+  proxy: { kind: service, count: 2, beside: web, deployment: { sync_period: 0s } }
 faults:
   - { id: burst, at: 1s, for: 3s, overload: user, factor: 6 }
   - { id: hang, at: 4s, for: 2s, pause: any web, optional: true }
