@@ -6,12 +6,12 @@ story: >
   replaces the three instances of a service (web) while clients (user) keep calling. An old instance stops at once, but
   callers need two seconds to learn of that, so their connections are refused. A preStop hook keeps it serving for three
   more seconds, and no request fails. The hook alone is not enough: without a readiness probe, new instances count as
-  ready while they still start, so all the old ones are removed at once.
+  ready while they still start, so the old ones are gone before the first new one can serve.
 result: >
-  Without a preStop hook, {abrupt: success_rate of user during 3s..18s} of the requests succeeded during the rollout.
-  With the hook, {pre-stop: success_rate of user during 3s..18s} did, but only
-  {no-probe: success_rate of user during 3s..18s} once the readiness probe was removed.
-run_for: 22s
+  Without a preStop hook, {abrupt: success_rate of user during 3s..21s} of the requests succeeded during the rollout.
+  With the hook, {pre-stop: success_rate of user during 3s..21s} did, but only
+  {no-probe: success_rate of user during 3s..21s} once the readiness probe was removed.
+run_for: 24s
 network: { preset: lan }
 
 system:
@@ -48,7 +48,7 @@ knobs:
 expect:
   - { invariants: all }
   - { event: rollout_completed, of: web, is: 1 }
-  - { metric: success_rate, of: user, during: 3s..18s, at_least: 80%, at_most: 93%, variant: abrupt }
+  - { metric: success_rate, of: user, during: 3s..21s, at_least: 80%, at_most: 93%, variant: abrupt }
   - { metric: success_rate, of: user, at_least: 100%, variant: pre-stop }
-  - { metric: success_rate, of: user, during: 3s..18s, at_least: 80%, at_most: 93%, variant: no-probe }
-  - { metric: success_rate, of: user, during: 19s..22s, at_least: 100% }
+  - { metric: success_rate, of: user, during: 3s..21s, at_least: 85%, at_most: 97%, variant: no-probe }
+  - { metric: success_rate, of: user, during: 21s..24s, at_least: 100% }

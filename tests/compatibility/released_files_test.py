@@ -21,6 +21,7 @@ EXIT_CODES = {
     ("b23dc4a", "circuit-breaker/hung-probes"): 1,
     ("f0f4e28", "circuit-breaker/hung-probes"): 1,
     ("f0f4e28", "publish-subscribe/last-will"): 1,
+    ("d752f762", "deployment/rollout-drops"): 1,
 }
 
 

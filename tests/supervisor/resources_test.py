@@ -219,7 +219,7 @@ class ResourcesTest(ProgramTest):
 
     def test_a_limit_stretches_a_start(self) -> None:
         for limit, ready in ("4", 2), ("250m", 3):
-            app = service("1ms", {"start_cpu": "500ms", "limits": {"cpu": limit}}, start_time="1s")
+            app = service("1ms", {"start_cpu": "500ms", "limits": {"cpu": limit}}, start_time="1s", sync_period="0s")
             self.measure({"user": ONE_REQUEST, "app": app}, trace=True, faults=[{"at": "1s", "kill": "app"}])
             self.assertEqual(self.sql("q.run", "SELECT seconds FROM log WHERE kind = 'restarted'"), [(ready,)])
 
