@@ -152,6 +152,7 @@ package_command() {
   command -v dpkg >/dev/null || refuse "package: packages are built on Debian or Ubuntu; use ./orrery install"
   if includes_site; then check_site; fi
   need_packages package
+  build_manual
   build_window $builder
   update_site
   umask 022
@@ -194,6 +195,8 @@ test_command() {
   fi
   for group in run test gui gui-test; do need_packages "$group"; done
   [[ -z ${ORRERY_CI:-}${ORRERY_ALL:-} ]] || need_packages ci
+  # A plain run tests the book only if there is one, so it does not need MkDocs.
+  [[ -z ${ORRERY_CI:-}${ORRERY_ALL:-} && ! -d $root/build/manual ]] || try_to_build_manual
   [[ -z ${ORRERY_CI:-}${ORRERY_ALL:-} && $folder != python ]] || need_packages python-test
   for package in nginx busybox-static; do unpack_package "$package"; done
   build "${folder:+tests/$folder/}all" "${sources[@]}" gui tests scenarios

@@ -1,10 +1,11 @@
-"""Assembles build/site from the WebAssembly module, the page, the licences and the sources that the LGPL requires.
+"""Assembles build/site from the WebAssembly module, the page, the manual, the licences and the sources that the LGPL requires.
 
 Usage: assemble.py ORRERY_TOOLS [FOLDER], which receives a copy. `./orrery site` builds both programs and calls it.
 """
 import base64
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -33,7 +34,7 @@ NOTICES = {
 }
 # What `./orrery site` reads besides the scenarios, with the two libraries where it would unpack them.
 SOURCES = """orrery CMakeLists.txt CMakePresets.json install.cmake profiles.cmake targets.cmake LICENSE sim
-    docs/project/development.md docs/reference/python-api.md build/web-deps/simgrid build/web-deps/libcsv""".split()
+    docs build/web-deps/simgrid build/web-deps/libcsv""".split()
 RELINKING = """Orrery's WebAssembly module contains SimGrid and libcsv, which are licensed under the GNU LGPL 2.1.
 You may modify them and relink the module. The site's file relink/source.tar.gz has their sources and Orrery's;
 distribute it with the site or with orrery.html. On Debian 12 or 13:
@@ -80,6 +81,7 @@ def main() -> None:
         notices.write_text(licences(), "utf-8")
         subprocess.run(["node", "sim/web/page/build.mjs", BUILD / "web/module", BUILD / "npm", notices, empty],
                        cwd=ROOT, check=True)
+        shutil.copytree(BUILD / "manual", empty / "manual")
         subprocess.run([sys.argv[1], "export", "scenarios/course.yaml", "--to", "site", "-o", site], cwd=ROOT,
                        env=os.environ | {"ORRERY_SITE": str(empty), "ORRERY_SCENARIOS": ""},
                        stdout=subprocess.DEVNULL, check=True)

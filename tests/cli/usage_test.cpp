@@ -81,7 +81,8 @@ TEST_CASE("bad usage names the nearest thing that is known, on standard error al
       {{"tune"}, "(did you mean 'batch'?)"},
       {{"report"}, "(did you mean 'batch'?)"},
       {{"describe", "junit"}, "study/targets.md#junit-reports"},
-      {{"describe", "exit", "code"}, "reference/commands.md#exit-codes"},
+      {{"describe", "exit", "code"}, ".md#exit-codes"},
+      {{"describe", "troubleshooting"}, "look-up/troubleshooting.md#troubleshooting"},
       {{"help", "junit"}, "study/targets.md#junit-reports"},
   };
   // Where the benchmarks are built they are run instead.

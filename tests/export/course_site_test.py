@@ -16,7 +16,8 @@ class CourseSite(ProgramTest):
     def setUp(self) -> None:
         super().setUp()
         shutil.copytree(Path(__file__).parents[1] / "site/course", self.folder / "mine")
-        for name in ("index.html", "orrery.html", "engine.bin", "licences.txt", "pyodide/a.bin", "course/old.html"):
+        for name in ("index.html", "orrery.html", "engine.bin", "licences.txt", "pyodide/a.bin", "course/old.html",
+                     "manual/start/concepts.html"):
             self.write(f"prebuilt/{name}", ELEMENT + '{"title":"Old"}</script>')
         self.environment |= {"ORRERY_SITE": "prebuilt", "PATH": ""}
 
@@ -48,6 +49,7 @@ class CourseSite(ProgramTest):
             self.assertEqual(files[name], (self.folder / source).read_bytes())
             self.assertIn(source, published)
         self.assertIn("seeds.txt", left_out)
+        self.assertTrue((self.folder / "site/manual/start/concepts.html").is_file())
         lesson = (self.folder / "site/course/queues.html").read_text()
         self.assertIn("#exercise=echo", lesson)
         for private in ("lecturer alone", "orrery grade", str(self.folder)):

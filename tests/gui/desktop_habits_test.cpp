@@ -2,12 +2,14 @@
 #include <QAbstractItemView>
 #include <QComboBox>
 #include <QCompleter>
+#include <QDesktopServices>
 #include <QLineEdit>
 #include <QMenuBar>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QSignalSpy>
 #include <QTextBlock>
-#include <QTextBrowser>
+#include <QTextDocument>
 
 #include "builder/placements.h"
 #include "editing/card_places.h"
@@ -17,6 +19,7 @@
 #include "input/installation.h"
 #include "models/qt_text.h"
 #include "models/save_file.h"
+#include "support/golden_text.h"
 #include "views/build/edit_column.h"
 #include "views/build/stage_builder.h"
 #include "views/common/verdict_button.h"
@@ -28,7 +31,6 @@
 #include "views/stage/stage.h"
 #include "views/window/gallery.h"
 #include "views/window/gallery_card.h"
-#include "views/window/manual.h"
 
 namespace orrery::gui {
 namespace {
@@ -245,15 +247,15 @@ TEST_CASE("the menus offer recent files, the manual and the version", "[slow]") 
   one.reruns([&] { one.choose({"File", "Open recent", "mine.yaml"}); });
   CHECK(one.text() == kOwnSystem);
 
+  // Any slot that takes an address can stand in for the browser.
+  QTextDocument browser;
+  const QSignalSpy opened(&browser, &QTextDocument::baseUrlChanged);
+  QDesktopServices::setUrlHandler("file", &browser, "baseUrlChanged");
   one.choose({"Help", "Manual"});
-  auto& manual = *one.window.findChild<Manual*>();
-  const auto& page = *manual.findChild<QTextBrowser*>();
-  CHECK(page.toPlainText().startsWith("The window"));
-  manual.follow(QUrl("../repair/window.md#stored-files"));
-  CHECK(page.textCursor().block().text() == "Stored files");
-  CHECK(page.verticalScrollBar()->value() > 0);
-  manual.follow(QUrl("gone.md"));
-  CHECK(page.toPlainText().contains("not part of this installation"));
+  QDesktopServices::unsetUrlHandler("file");
+  REQUIRE(opened.size() == 1);
+  CHECK_THAT(orrery::test::file_text(opened[0][0].toUrl().toLocalFile().toStdString()),
+             Catch::Contains("The Orrery manual"));
 
   one.choose({"Help", "About"});
   auto& about = *one.window.findChild<QMessageBox*>();

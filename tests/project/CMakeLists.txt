@@ -1,4 +1,4 @@
-set(names aims branches catch_names installation layers manual message_counts order_counts request_counts script
+set(names aims book branches catch_names installation layers manual message_counts order_counts request_counts script
   settings_matter shared_texts site_copy)
 if(ORRERY_GUI)
   list(APPEND names archive)

@@ -1,12 +1,14 @@
 """Installs the build in ORRERY_BUILD, moves the prefix, and uses the programs from there."""
 import json
 import os
+import pty
 import re
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
+import book
 import suite
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -58,6 +60,29 @@ class Installation(unittest.TestCase):
             self.assertNotIn(command, commands)
             self.assertNotRegex(self.orrery("help"), rf"\n  (orrery )?{command}\b")
             self.assertIn("orrery-gui" if command == "gui" else "source tree", self.orrery(command, code=2))
+
+    @suite.slow
+    @book.needs_book
+    def test_the_manual(self):
+        self.install("--component", "cli")
+        manual = self.prefix.resolve() / "share/orrery/manual"
+        self.assertEqual(book.dead_links(manual, book.read_pages(manual)), [])
+        self.assertIn(f"{manual.as_uri()}/study/targets.html#junit-reports;", self.orrery("describe", "junit", code=2))
+
+        # The stand-in for the browser holds the pipe open, so reading to its end waits for it.
+        (self.home / "xdg-open").write_text('#!/bin/bash\necho "$1" >&$PIPE\n')
+        (self.home / "xdg-open").chmod(0o755)
+        screen, terminal = pty.openpty()
+        self.addCleanup(os.close, screen)
+        self.addCleanup(os.close, terminal)
+        for output, display, opened in [(terminal, ":7", f"{manual.as_uri()}/index.html\n"), (terminal, "", ""),
+                                        (subprocess.DEVNULL, ":7", "")]:
+            reading, writing = os.pipe()
+            subprocess.run([self.home / "link", "help", "manual"], stdout=output, pass_fds=[writing], check=True,
+                           env={"PATH": str(self.home), "DISPLAY": display, "PIPE": str(writing)})
+            os.close(writing)
+            with open(reading) as pipe:
+                self.assertEqual(pipe.read(), opened)
 
     @suite.long
     @unittest.skipUnless(HAS_WINDOW, "the window is not built")

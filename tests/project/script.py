@@ -111,6 +111,28 @@ class Script(unittest.TestCase):
         self.orrery("site", ORRERY_DEBIAN_MIRROR=f"{current} {archive}")
         self.assertTrue((self.home / "installed").exists())
 
+    @suite.slow
+    @needs_apt
+    def test_the_book_is_built_on_demand_and_again_after_a_change(self):
+        self.mock("apt-get", 'echo "$@" >> calls')
+        self.mock("cmake", "true")
+        self.mock("ctest", "true")
+        self.mock("python3", 'echo built >> calls; mkdir "$3"; echo "$PWD/page.md" > "$3.inputs"')
+        calls, page = self.home / "calls", self.home / "page.md"
+        page.touch()
+        self.orrery("run", "leader-election/leader-crash")
+        self.orrery("test")
+        self.assertIn("catch2", calls.read_text())
+        self.assertNotRegex(calls.read_text(), "mkdocs|built")
+        self.assertIn("Markdown", self.orrery("help", "manual", ORRERY_NO_INSTALL="1").stderr)
+        for _ in range(2):
+            self.assertIn("build/manual/index.html", self.orrery("help", "manual").stdout)
+        self.assertIn("mkdocs", calls.read_text())
+        self.assertEqual(calls.read_text().count("built"), 1)
+        page.unlink()
+        self.orrery("help", "manual")
+        self.assertEqual(calls.read_text().count("built"), 2)
+
     def test_refuses_before_it_builds(self):
         for arguments, advice in [(["gui"], "--screenshot"), (["install", "--prefix"], "needs a folder"),
                                   (["install", "--prefix=orrery/x"], "cannot write"), (["install", "x"], "'x'"),

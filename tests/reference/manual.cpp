@@ -89,7 +89,7 @@ std::string glossary_page() {
   std::string text =
       "\nTerms are grouped by pattern, followed by [products](#products), [product settings](#product-settings) and\n"
       "concepts that are [not modelled](#not-modelled). `orrery describe TERM` prints any entry. Links lead to\n"
-      "scenarios; names in code font are in the [reference](README.md).\n";
+      "scenarios; names in code font are in the [reference](../README.md#reference).\n";
   text += by_pattern(Category::term, table_head({"Term", "Definition", "See"}), glossary_row);
   const auto add_section = [&](Category category, const char* title, const char* links) {
     text += fmt::format("\n## {}\n{}", title, table_head({"Name", "Description", links}));
@@ -199,32 +199,12 @@ std::string generated_page(std::string_view title, const std::string& body) {
                      title, body);
 }
 
-constexpr const char* kLookupHelp = R"(
-## Looking up a name
-
-| Command | Result |
-| --- | --- |
-| `orrery describe dead-letter queue` | A [glossary](glossary.md) term, with its settings and scenarios |
-| `orrery describe min.insync.replicas` | Orrery's equivalent of a product setting |
-| `orrery describe raft.election_timeout` | One setting of one node kind |
-| `orrery describe snapshot` | Every meaning of an ambiguous name |
-| `orrery describe event-sourcing:term:snapshot` | One meaning, selected by pattern, category or both |
-| `orrery list --search kafka` | Matching terms, scenarios, settings and so on |
-| `orrery list metrics --search lag` | All matches in one topic |
-
-Case, plurals and separators (space, hyphen, underscore, dot) are ignored. The start screen and F1 in the window use the same
-search. An unknown name, or a search without matches, exits with code 2.
-)";
-
 }  // namespace
 
 std::map<std::string, std::string> manual_pages() {
   std::map<std::string, std::string> pages;
-  std::string contents = table_head({"Page", "Contents"});
   const auto add_page = [&](const char* name, const char* title, const char* about, const std::string& body) {
-    contents += table_row({fmt::format("[{}]({}.md)", title, name), about});
-    pages[fmt::format("reference/{}.md", name)] =
-        generated_page(title, fmt::format("\n{}. Part of the [reference](README.md).\n{}", about, body));
+    pages[fmt::format("reference/{}.md", name)] = generated_page(title, fmt::format("\n{}.\n{}", about, body));
   };
   add_page("language", "Scenario language", "Sections, expressions and value types of scenario and experiment files",
            language_page());
@@ -246,10 +226,6 @@ std::map<std::string, std::string> manual_pages() {
            table_with_kinds(Category::invariant, "Property"));
   add_page("events", "Events", "Events that nodes record and that expectations can count",
            table_with_kinds(Category::event, "Narration"));
-  // tests/cli/table_test.cpp generates this page.
-  contents += table_row(
-      {"[Commands](commands.md)", "The options of each command, the files that it reads and writes, and exit codes"});
-  pages["reference/README.md"] = generated_page("Reference", contents + kLookupHelp);
   pages["reference/glossary.md"] = generated_page("Glossary", glossary_page());
   return pages;
 }

@@ -43,9 +43,9 @@
 #include "views/window/analysis_desk.h"
 #include "views/window/gallery.h"
 #include "views/window/hand_out.h"
+#include "views/window/help_menu.h"
 #include "views/window/import_dialog.h"
 #include "views/window/key_help.h"
-#include "views/window/manual.h"
 #include "views/window/program_bar.h"
 #include "views/window/run_room.h"
 

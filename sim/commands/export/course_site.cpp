@@ -367,7 +367,7 @@ void copy_prebuilt(const fs::path& site, const std::string& element, output::Out
     out.add(name, html.replace(start, html.find('<', start) - start, element));
   }
   for (const char* name : {"engine.bin", "licences.txt"}) out.copy(name, site / name);
-  for (const char* folder : {"pyodide", "relink"}) {
+  for (const char* folder : {"manual", "pyodide", "relink"}) {
     std::error_code absent;
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(site / folder, absent))
       if (entry.is_regular_file() && !entry.path().filename().string().starts_with('.'))

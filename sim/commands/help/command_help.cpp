@@ -25,7 +25,7 @@ constexpr const char* kFirstSteps =
   orrery list                                 the patterns, and a first scenario of each
   orrery run leader-election/first-election   one run, with its story and verdict
   orrery help COMMAND                         its options; `orrery help --all` has examples
-  orrery help manual                          where to read the manual)";
+  orrery help manual                          open the manual in a browser)";
 
 // An example of a command that may be unavailable takes one line: available_examples() filters by line.
 constexpr const char* kExamples =
@@ -121,7 +121,7 @@ ExitCode help(const HelpOptions& options) {
   if (options.command.empty())
     print(program_help(commands, options.all));
   else if (options.command == "manual")
-    print(fmt::format("The manual is in {0}. Begin with {0}/start/getting-started.md\n", manual_folder().string()));
+    open_manual();
   else if (command == commands.end())
     return refuse("help", unknown_command_text(options.command, commands));
   else if (!command->why_unavailable.empty())

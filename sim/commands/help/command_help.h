@@ -22,7 +22,7 @@ inline Command declare_help(HelpOptions& options) {
                   .group = kHelping,
                   .about = "List the commands, or explain one",
                   .synonyms = {"manual", "docs", "man"}};
-  command.argument("command", options.command, "The command to explain, or `manual` for the place of the manual")
+  command.argument("command", options.command, "The command to explain, or `manual` to open the manual")
       .completes([](const Words&) { return command_names(); });
   command.flag("--all", options.all, "List every command, with examples and the exit codes")
       .excludes("command", "--all lists all commands");

@@ -1,13 +1,13 @@
-// Leads from a word to the section of the manual that explains it.
+// Opens the manual, and leads from a word to the section that explains it.
 #pragma once
 
-#include <filesystem>
 #include <string>
 #include <string_view>
 
 namespace orrery::cli {
 
-std::filesystem::path manual_folder();
+// Prints where the manual is. For a user at a terminal with a display, it also opens the book in a browser.
+void open_manual();
 
 // "; the manual explains it in FILE#SECTION", for the shortest heading that contains the phrase. Empty without one.
 std::string manual_hint(std::string_view phrase);

@@ -17,7 +17,7 @@ constexpr ScriptCommand kScriptCommands[] = {
     {"site", "Build Orrery for the browser, as static files",
      "They are written to build/site. Arguments: DIR (a folder that receives a copy), --serve (preview the site on "
      "this machine)."},
-    {"install", "Build and install the command, the window and the scenarios",
+    {"install", "Build and install the command, the window, the scenarios and the manual",
      "Arguments: --prefix DIR (default ~/.local), --no-gui (the command line only, without Qt), --pgo (profile-guided "
      "optimisation: a longer build and faster runs), --site (also build for the browser, which course sites need)."},
     {"package", "Build the Debian packages and the portable archive",

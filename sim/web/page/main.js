@@ -135,6 +135,7 @@ const ACTIONS = {
   "verdict": () => { showTab("story-tab"); element("checks").scrollIntoView({ block: "nearest" }); },
   "cancel": () => stopRun("The run was cancelled."),
   "again": rerun,
+  "show-manual": () => element("manual-link").click(),
   "show-help": () => dialogOf("help").showModal(),
   "get-licences": downloadLicences,
   "dismiss": () => notify(""),
@@ -146,6 +147,8 @@ for (const opener of Array.from(document.querySelectorAll("[data-tab]"))) {
   const [section] = opener.getAttribute("aria-controls")?.split(" ") ?? [];
   opener.addEventListener("click", () => showTab(opener.getAttribute("aria-expanded") === "true" && !opener.closest("#desk") ? "" : section));
 }
+// The page as a single file has no folder beside it.
+for (const id of ["show-manual", "about-manual"]) element(id).hidden = !element("engine").dataset.href;
 connectMenu(element("menu"), element("commands"));
 element("file").onchange = () => openFiles(Array.from(inputOf("file").files ?? [])).catch(complain);
 addEventListener("dragover", event => event.preventDefault());

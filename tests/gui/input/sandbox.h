@@ -20,12 +20,13 @@ class Sandbox {
     // Qt's file dialog stores its history in this format.
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, folder_.path());
     QSettings().clear();
-    for (const char* scheme : {"http", "https"}) QDesktopServices::setUrlHandler(scheme, &links_, "baseUrlChanged");
+    for (const char* scheme : {"file", "http", "https"})
+      QDesktopServices::setUrlHandler(scheme, &links_, "baseUrlChanged");
     gui::Look::instance().setDark(false);
     gui::Look::instance().setRoomScale(1);
   }
   ~Sandbox() {
-    for (const char* scheme : {"http", "https"}) QDesktopServices::unsetUrlHandler(scheme);
+    for (const char* scheme : {"file", "http", "https"}) QDesktopServices::unsetUrlHandler(scheme);
     qputenv("TMPDIR", temporaryBefore_.toUtf8());
     QDir::setCurrent(currentBefore_);
   }
