@@ -28,6 +28,7 @@ PATTERNS = [folder for folder in (ROOT / "scenarios").iterdir()
                                     "traces")]
 PATTERN_PAGES = [ROOT / f"docs/patterns/{folder.name}.md" for folder in PATTERNS]
 PYTHON_PAGE = ROOT / "docs/study/batches.md"
+COMMAND = re.compile(r"(\$|\S*orrery|sudo|apt\S*|docker|git|cd|tar|export|cmake|python3|pip|bash) ")
 BLOCK = re.compile(r"^```(\w*) ?(\S*)\n(.*?)^```", re.M | re.S)
 
 
@@ -54,6 +55,18 @@ def broken_links(pages):
 
 def has_examples(page):
     return "```console" in page.read_text()
+
+
+def commands_outside_examples(text):
+    """In a sentence, a command counts if it has arguments, no placeholder, and is not the beginning of an example."""
+    blocks, prose = BLOCK.findall(text), BLOCK.sub("", text)
+    examples = "".join(code for language, _, code in blocks if language == "console")
+    lines = re.findall(r"(?m)^    +(.*)", prose)
+    lines += [line for language, name, code in blocks if language != "console" and not name
+              for line in code.splitlines()]
+    mentions = [command for command in re.findall(r"`(?:\./)?(orrery \S+ [^`]+)`", prose)
+                if not re.search(r"\b[A-Z]{3,}\b", command) and command not in examples]
+    return {*filter(COMMAND.match, lines), *mentions}
 
 
 def reference_rows(page):
@@ -101,9 +114,18 @@ class Manual(unittest.TestCase):
             linked = {target for target, _ in links(page)}
             self.assertFalse(set(folder.glob("*.yaml")) - linked)
 
-    def test_the_readme_links_every_written_page(self):
-        written = {page for page in ROOT.glob("docs/**/*.md") if "<!-- Generated. " not in page.read_text()}
-        self.assertFalse(written - {target for target, _ in links(ROOT / "README.md")})
+    def test_every_command_of_the_readme_and_the_start_pages_is_run(self):
+        """`follow` runs those in `console` blocks. Any other must be a line of a check that sets up a bare system."""
+        checks = {line.strip().removeprefix("time ") for check in (".ci/debian-13", ".ci/packages")
+                  for line in (ROOT / check).read_text().splitlines()}
+        for page in [ROOT / "README.md", *ROOT.glob("docs/start/*.md")]:
+            with self.subTest(page.name):
+                self.assertEqual(commands_outside_examples(page.read_text()) - checks, set())
+
+    def test_a_command_is_noticed_wherever_it_stands(self):
+        text = ("    ./orrery a\n\n    Verdict  orrery b\n\n```sh\nsudo c\n```\n```text\n$ d\n```\n"
+                "`orrery e f`, `orrery g`, `orrery h NAME`, `orrery i j`\n```console\n$ orrery i j --k\n```\n")
+        self.assertEqual(commands_outside_examples(text), {"./orrery a", "sudo c", "$ d", "orrery e f"})
 
     @suite.slow
     def test_pages_that_other_files_name_exist(self):
@@ -136,6 +158,7 @@ class Examples(unittest.TestCase):
         environment = os.environ | {"PATH": path, "PYTHONPATH": str(ROOT / "sim/python/src"), "MPLBACKEND": "agg",
                                     "PYTHONDONTWRITEBYTECODE": "1", "QT_QPA_PLATFORM": "offscreen"}
         with tempfile.TemporaryDirectory() as folder:
+            environment["XDG_CONFIG_HOME"] = folder
             Path(folder, "orrery").symlink_to(PROGRAM)
             for language, name, text in BLOCK.findall(page.read_text()):
                 if name and language in ("yaml", "python", "csv"):
@@ -154,10 +177,11 @@ class Examples(unittest.TestCase):
         if "orrery gui" not in command:
             return command
         if not (PROGRAM.parents[2] / "gui/orrery-window").exists():
+            self.assertNotIn("ORRERY_CI", os.environ)
             self.skipTest("the window is not built")
         if "--screenshot" in command or "--gif" in command:
             return command
-        return command.replace("orrery gui", "XDG_CONFIG_HOME=$PWD orrery gui --screenshot window.png")
+        return command.replace("orrery gui", "orrery gui --screenshot window.png")
 
     def follow_all(self, pages):
         self.assertTrue(pages)

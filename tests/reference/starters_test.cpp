@@ -13,12 +13,12 @@
 namespace orrery::reference {
 namespace {
 
-TEST_CASE("the README lists the starter of each of the eight patterns, then the shop") {
-  std::ifstream readme(ORRERY_SOURCE_DIR "/README.md");
+TEST_CASE("the manual lists the starter of each of the eight patterns, then the shop") {
+  std::ifstream readme(ORRERY_SOURCE_DIR "/docs/README.md");
   std::vector<std::string> listed;
   bool is_in_section = false;
   for (std::string line; std::getline(readme, line);) {
-    if (line.starts_with("## ")) is_in_section = line == "## Start here";
+    if (line.starts_with("## ")) is_in_section = line == "## Starters";
     if (is_in_section && line.starts_with("| `")) listed.push_back(line.substr(3, line.find('`', 3) - 3));
   }
   const std::vector<std::string_view> expected = starters();
