@@ -21,7 +21,7 @@ constexpr const char* kReferenceHead = R"(# Commands
 <!-- Generated. To update, run the cli tests with ORRERY_UPDATE_GOLDENS=1. -->
 
 `orrery help COMMAND` prints the same options, with examples. The column Files says what an option reads or writes;
-[Output files](files.md#output-files) has the rule for each kind of output.
+[Output files](../look-up/files.md#output-files) has the rule for each kind of output.
 
 ## Exit codes
 
