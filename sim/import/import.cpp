@@ -1,5 +1,6 @@
 #include "import/import.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -45,6 +46,7 @@ ImportReport report_without_run(const TraceFiles& files, const Recording& record
   report.file_name = draft_file_name(files.paths.front());
   report.spans = recording.spans;
   report.traces = recording.traces;
+  report.has_incident = std::ranges::any_of(recording.periods.front().traces, &RecordedTrace::is_disturbed);
   report.other_loads = other_loads(recording, draft);
   report.operations = recorded_operations(recording, draft);
   for (const auto* tallies : {&files.tallies, &recording.tallies, &draft.tallies})
@@ -53,18 +55,21 @@ ImportReport report_without_run(const TraceFiles& files, const Recording& record
   return report;
 }
 
-void simulate_loads(const Draft& draft, ImportReport& report, const OnImportProgress& on_progress) {
+void simulate_loads(const Recording& recording, const Draft& draft, ImportReport& report,
+                    const OnImportProgress& on_progress) {
   const double part = (1 - kRunningShare) / static_cast<double>(1 + report.other_loads.size());
   double done = kRunningShare;
   const auto simulate = [&](const Draft& loaded, Duration period, std::vector<OperationFit>& operations) {
-    if (report.run_error) return;
+    if (report.run_error) return SimulatedCalls();
     const auto ran = simulate_operations(loaded, report.file_name, period, operations, [&](double share) {
       on_progress({"Running the draft", done + share * part});
     });
     if (!ran) report.run_error = ran.error();
     done += part;
+    return ran.value_or(SimulatedCalls());
   };
-  simulate(draft, {}, report.operations);
+  const SimulatedCalls run = simulate(draft, {}, report.operations);
+  if (run.seconds > 0) report.calls = compare_calls(recording, draft, run);
   for (LoadFit& load : report.other_loads) simulate(load.draft, load.length, load.entries);
   if (report.run_error) report.other_loads.clear();
 }
@@ -83,8 +88,9 @@ tl::expected<ImportReport, std::string> import_traces(const std::vector<std::str
   const Draft draft = make_draft(*recording, limits);
   ImportReport report = report_without_run(*files, *recording, draft);
 
-  recording->periods.clear();  // the runs can reuse their memory
-  simulate_loads(draft, report, on_progress);
+  for (RecordedPeriod& period : recording->periods)
+    for (RecordedTrace& trace : period.traces) trace.root.children = {};  // the runs can reuse their memory
+  simulate_loads(*recording, draft, report, on_progress);
   report.notes = import_notes(*recording, limits, draft, report.tallies, report.other_loads);
   return report;
 }

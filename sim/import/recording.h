@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -48,6 +50,27 @@ struct RecordedPeriod {
   Interval time;  // from the start of the first trace to the start of the last
   std::vector<std::string> files;
   std::vector<RecordedTrace> traces;  // in the order of their starts
+
+  // The time over which its rates are taken. Fewer traces are probably chosen examples, and show no rate.
+  std::optional<double> seconds() const {
+    constexpr std::size_t kTracesMin = 10;
+    if (traces.size() < kTracesMin || time.length() <= 0) return std::nullopt;
+    // The period ends with the last start, so it lacks one interval.
+    const auto count = static_cast<double>(traces.size());
+    return static_cast<double>(time.length()) / 1e9 * count / (count - 1);
+  }
+};
+
+// How often the spans show one service calling one operation. The count is made before cleaning, which only supplies
+// the names. So it is a check on the trees of calls, and on the draft that is made from them.
+struct CountedCall {
+  TextId caller = 0;                  // 0: a trace begins with it. The caller of a consumer is its topic
+  TextId service = 0, operation = 0;  // a topic has no operation
+  bool is_orphan = false;             // its caller's span is missing, and it was left out
+  std::int64_t count = 0;
+  std::int64_t squares = 0;  // the sum of the squares of its counts in each trace
+  // The calls that the count stands for after sampling, by the service at which their traces begin.
+  std::map<TextId, double> weights = {};
 };
 
 struct Recording {
@@ -56,6 +79,8 @@ struct Recording {
   std::int64_t traces = 0;              // distinct ids; one with several roots gives several RecordedTraces
   std::int64_t spans = 0;               // all that were read
   std::int64_t spans_used = 0;          // the tallies say why the others were left out
+  // Of the first period, or of all if that shows no rate.
+  std::vector<CountedCall> counted;
   std::vector<Tally> tallies;
 };
 

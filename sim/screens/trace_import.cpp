@@ -12,6 +12,13 @@ Part fit_row(const Json& cells, Shade shade) {
   return row;
 }
 
+Parts fit_rows(const Json& columns, const Json& fits) {
+  Parts rows{fit_row(columns, Shade::quiet)};
+  for (const Json& fit : fits)
+    rows.push_back(fit_row(member(fit, "cells"), text_in(fit, "verdict") == "differs" ? Shade::bad : Shade::plain));
+  return rows;
+}
+
 }  // namespace
 
 void TraceImport::on_start() {
@@ -48,17 +55,20 @@ Parts TraceImport::introduction() const {
 Parts TraceImport::report_parts() const {
   Parts parts{{.type = Part::Type::heading, .text = text_in(report_, "fit")}};
   add_text(parts, text_in(report_, "run_error"), Shade::bad);
+  const Json& structure = member(report_, "structure");
+  // The heading has the verdict of a draft that differs.
+  if (text_in(structure, "verdict") == "agrees") add_text(parts, text_in(structure, "text"));
   add_text(parts, text_in(report_, "summary"));
   for (const Json& note : member(report_, "notes")) {
     parts.push_back(strong(text_in(note, "heading")));
     for (const Json& one : member(note, "items")) add_text(parts, "• " + one.get<std::string>());
   }
   add_text(parts, text_in(report_, "legend"), Shade::quiet);
-  Parts rows{fit_row(member(report_, "columns"), Shade::quiet)};
-  for (const Json& operation : member(report_, "operations"))
-    rows.push_back(
-        fit_row(member(operation, "cells"), text_in(operation, "verdict") == "differs" ? Shade::bad : Shade::plain));
-  parts.push_back(group(Part::Type::table, std::move(rows), "The draft beside the traces", "fit"));
+  parts.push_back(group(Part::Type::table, fit_rows(member(report_, "columns"), member(report_, "operations")),
+                        "The draft beside the traces", "fit"));
+  if (const Json& calls = member(structure, "calls"); !calls.empty())
+    parts.push_back(group(Part::Type::table, fit_rows(member(structure, "columns"), calls),
+                          "The draft's calls beside the spans", "calls"));
   return parts;
 }
 

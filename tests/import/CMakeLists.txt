@@ -14,6 +14,9 @@ foreach(name messy random)
   orrery_python_test("import: ${name} spans" ${name}_spans_test.py
     ENVIRONMENT PRINT_RECORDING=$<TARGET_FILE:print_recording>)
 endforeach()
+orrery_python_test("import: conventions" conventions_test.py
+  ENVIRONMENT PRINT_RECORDING=$<TARGET_FILE:print_recording>)
+orrery_python_test("import: structure" structure_test.py)
 orrery_python_test("import: personal data" personal_data_test.py
   ENVIRONMENT PRINT_RECORDING=$<TARGET_FILE:print_recording>)
 orrery_python_test("import: random graphs survive export and import" round_trip_test.py)

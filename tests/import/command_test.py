@@ -131,12 +131,12 @@ class Report(ProgramTest):
         report = self.report([{key: value for key, value in one.items() if key != "kind"}
                               for i in range(20) for one in request(i, "shop buy", list(leaves.items()))])
         self.assertEqual([row["service"] for row in report["operations"]], ["shop", "mongo of shop", "mysql of shop"])
-        self.assertIn("40 internal spans merged, including 20 of redistribute (shop)", report["notes"][-1]["items"])
+        self.assertIn("40 internal spans merged, including shop: redistribute (20)", report["notes"][-1]["items"])
 
     def test_common_orphans_are_named(self) -> None:
         whole = [one for i in range(40) for one in request(i, "shop buy", [("stock hold", 500)])]
         report = self.report(whole + [span(i, 1, "stock hold", 0, 500) for i in range(40, 52)])
-        self.assertIn("12 orphaned spans, including 12 of hold (stock)", str(report["notes"]))
+        self.assertIn("12 orphaned spans: stock: hold (12)", str(report["notes"]))
 
     def test_a_trace_with_several_roots_is_one_trace(self) -> None:
         report = self.report([span(i, 0, "shop buy", 0, 500) | {"traceId": f"{1 + i // 3:016x}"} for i in range(30)])

@@ -206,8 +206,8 @@ class Output(ProgramTest):
         report: Any = self.json("import", "t.json", "--progress")
         text = self.orrery("import", "t.json", "-o", "draft.yaml").stdout + (self.folder / "draft.yaml").read_text()
         self.assertNotRegex(str(report) + text, "(?i)zelda|zoran")
-        self.assertIn("including 24 of {id}.inbox (web)", str(report["notes"]))
-        self.assertIn("including 12 of hold {id} (stock)", str(report["notes"]))
+        self.assertIn("web: {id}.inbox (24)", str(report["notes"]))
+        self.assertIn("stock: hold {id} (12)", str(report["notes"]))
 
 
 if __name__ == "__main__":

@@ -31,6 +31,9 @@ int main(int argc, char** argv) {
   }
   fmt::print("count\tspans\t{}\ncount\tused\t{}\n", recording->spans, recording->spans_used);
   for (const Tally& tally : recording->tallies) fmt::print("count\t{}\t{}\n", tally.key, tally.count);
+  for (const CountedCall& call : recording->counted)
+    fmt::print("counted\t{}\t{}\t{}\t{}\n", recording->texts[call.caller], recording->texts[call.service],
+               recording->texts[call.operation], call.count);
   for (const RecordedPeriod& period : recording->periods) {
     fmt::print("period\t{}\n", period.traces.size());
     for (const RecordedTrace& trace : period.traces) {

@@ -60,7 +60,8 @@ class System:
         if self.happens("orphans"):
             self.open(0, "render", "internal", 7).trace += 1
 
-    def serve(self, service: int, parent: int, depth: int, has_failed: bool) -> Span:
+    def serve(self, service: int, parent: int, depth: int, has_failed: bool) -> Span | None:
+        """Returns the only child of `parent`, or None if there are two."""
         place, start = len(self.calls), self.now
         thing = self.draw.choice(["carts", "orders", "größen"])
         secret = self.draw.choice([self.draw.randrange(10**6), uuid.UUID(int=self.draw.getrandbits(128)),
@@ -69,8 +70,9 @@ class System:
         key, value = self.draw.choice([("http_route", f"/{thing}/{{id}}"), ("http_target", path),
                                        ("url_full", "https://shop.example" + path), ("note", "")])
         spans = [self.open(service, "GET", "server", parent)] if self.happens("doubled") else []
+        is_sibling = depth > 0 and bool(spans) and self.draw.random() < 0.5  # each layer reads the request's headers
         spans.append(self.open(service, "GET" if value else "GET " + path, "server",
-                               spans[0].id if spans else parent, **{key: value}))
+                               spans[0].id if spans and not is_sibling else parent, **{key: value}))
         if self.happens("internal"):
             spans.append(self.open(service, "work", "internal", spans[-1].id))
         for _ in range(self.draw.randint(0, 3)):
@@ -83,7 +85,7 @@ class System:
         self.calls.insert(place, Call(depth, f"größen{service}", f"GET /{thing}/{{id}}", "service",
                                       "error" if has_failed else "ok",
                                       (start - transit, self.now + transit, start, self.now)))
-        return spans[0]
+        return None if is_sibling else spans[0]
 
     def call(self, service: int, parent: int, depth: int) -> None:
         callee = self.draw.randrange(service + 1, SERVICES)
@@ -93,9 +95,12 @@ class System:
             spans.append(self.open(service, "HTTP GET", "client", spans[0].id))
         self.now += TRANSIT
         has_failed = self.skews[service] == self.skews[callee] and self.draw.random() < 0.2
-        server = self.serve(callee, spans[-1].id, depth, has_failed)
+        sender = self.draw.choice(spans)  # either layer can write the headers
+        server = self.serve(callee, sender.id, depth, has_failed)
         self.now += TRANSIT
         self.close(service, spans, has_failed)
+        if server is None or sender is not spans[-1]:
+            return
         if len(spans) == 1 and self.happens("missing_kinds"):
             spans[0].kind = ""
         elif self.draw.random() < 0.2:
@@ -116,6 +121,16 @@ class System:
         self.now += self.draw.randint(1, 5000)
         self.close(service, [span], truth[3] == "error")
         self.calls.append(Call(depth, *truth, (start, self.now) * 2))
+
+
+def true_counts(calls: list[Call]) -> Counter[tuple[str, ...]]:
+    """By caller, service and operation."""
+    counts: Counter[tuple[str, ...]] = Counter()
+    path = [""]
+    for call in calls:
+        path[call.depth + 1:] = [call.service]
+        counts[path[call.depth], call.service, "" if call.kind == "topic" else call.operation] += 1
+    return counts
 
 
 def shuffled_keys(value: Any, draw: random.Random) -> Any:
@@ -144,6 +159,7 @@ class RandomSpans(unittest.TestCase):
                 found = Recording(*(random_file(system.spans[file::files], draw) for file in range(files)))
                 self.assertEqual(found.calls, system.calls, found.error)
                 self.assertEqual({mess: found.counts[mess] for mess in system.counts}, dict(system.counts))
+                self.assertEqual(found.counted, true_counts(system.calls))
                 left_out = sum(system.counts[mess] for mess in ("duplicates", "orphans", "health_checks"))
                 self.assertEqual(found.counts["used"], len(system.spans) - left_out)
 

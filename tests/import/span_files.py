@@ -26,12 +26,13 @@ class Span:
     trace: int = 1
     has_failed: bool = False
     link: Optional[tuple[int, int]] = None
+    namespace: str = ""  # only in OTLP
 
 
-def grouped(spans: list[Span], field: str) -> list[list[Span]]:
+def grouped(spans: list[Span], *fields: str) -> list[list[Span]]:
     groups: dict[object, list[Span]] = {}
     for span in spans:
-        groups.setdefault(getattr(span, field), []).append(span)
+        groups.setdefault(tuple(getattr(span, field) for field in fields), []).append(span)
     return list(groups.values())
 
 
@@ -53,9 +54,12 @@ def otlp(spans: list[Span], is_old: bool = False) -> Any:
                 "links": [{"traceId": text(span.link[0], 16), "spanId": text(span.link[1], 8)}] if span.link else [],
                 "status": {"code": "STATUS_CODE_ERROR" if is_old else 2} if span.has_failed else {}}
 
+    def resource(span: Span) -> dict[str, str]:
+        return {"service.namespace": span.namespace} if span.namespace else {}
+
     outer, inner = ("batches", "instrumentationLibrarySpans") if is_old else ("resourceSpans", "scopeSpans")
-    return {outer: [{"resource": {"attributes": attributes({"service.name": group[0].service})},
-                     inner: [{"spans": [one(span) for span in group]}]} for group in grouped(spans, "service")]}
+    return {outer: [{"resource": {"attributes": attributes({"service.name": group[0].service} | resource(group[0]))},
+                     inner: [{"spans": [one(span) for span in group]}]} for group in grouped(spans, "service", "namespace")]}
 
 
 def jaeger(spans: list[Span]) -> Any:
@@ -108,6 +112,7 @@ class Recording:
         self.error = done.stderr
         rows = [line.split("\t") for line in done.stdout.splitlines()]
         self.counts = Counter({row[1]: int(row[2]) for row in rows if row[0] == "count"})
+        self.counted = Counter({tuple(row[1:4]): int(row[4]) for row in rows if row[0] == "counted"})
         self.periods = [int(row[1]) for row in rows if row[0] == "period"]
         self.weights = [float(row[1]) for row in rows if row[0] == "trace"]
         self.calls = [Call(int(row[1]), row[2], row[3], row[4], row[5], tuple(int(t) // 1000 - EPOCH for t in row[6:]))

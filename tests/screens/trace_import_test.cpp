@@ -26,13 +26,15 @@ TEST_CASE("the import screen offers the draft only with a report, and marks the 
 
   screen.on_report(Json::parse(R"({
     "fit": "1 of 2", "scenario": "orrery: 1  # assumed", "columns": ["Operation", "Median"],
-    "operations": [{"verdict": "differs", "cells": ["buy", "5 ms"]}, {"verdict": "agrees", "cells": ["send", "1 ms"]}]
+    "operations": [{"verdict": "differs", "cells": ["buy", "5 ms"]}, {"verdict": "agrees", "cells": ["send", "1 ms"]}],
+    "structure": {"verdict": "differs", "columns": ["Call"], "calls": [{"verdict": "differs", "cells": ["web → cart"]}]}
   })"));
   const Part fit = import_part(screen, "fit");
   REQUIRE(fit.parts.size() == 3);
   CHECK(fit.parts[1].parts.at(1).text == "5 ms");
   CHECK(fit.parts[1].parts.at(1).shade == Shade::bad);
   CHECK(fit.parts[2].parts.at(1).shade == Shade::plain);
+  CHECK(import_part(screen, "calls").parts.at(1).parts.at(0).shade == Shade::bad);
   CHECK(import_part(screen, "open").is_strong);
   CHECK(screen.act("open") == Wish::open_draft);
   CHECK_THAT(screen.scenario(), Catch::Contains("# assumed"));

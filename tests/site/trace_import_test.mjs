@@ -31,7 +31,8 @@ test("traces give the command's report and draft, and the page sends nothing", a
   await user.openFile("hotrod.json.gz", HOTROD, "#import-files");
   await user.sees("#import-body", /mysql serves 1 request at a time/);
   assert.deepEqual(await user.page.$$eval("#import [role=cell]", all => all.map(one => one.textContent)),
-    [...expected.columns, ...expected.operations.flatMap(one => one.cells)]);
+    [...expected.columns, ...expected.operations.flatMap(one => one.cells),
+      ...expected.structure.columns, ...expected.structure.calls.flatMap(one => one.cells)]);
   assert.deepEqual(await user.seriousFindings(), []);
   await user.press("Open the draft");
   assert.equal(await user.ran(), nativeRun(expected.scenario).fingerprint);

@@ -18,16 +18,13 @@ namespace orrery::cli {
 
 namespace {
 
-// A name that would widen the whole table gets a line of its own.
-std::string fit_table(const std::vector<tracing::OperationFit>& operations, const Paint& paint) {
+// The first row has the titles. A name that would widen the whole table gets a line of its own.
+std::string fit_table(TableRows rows, const Paint& paint) {
   constexpr std::size_t kNameColumnsMax = 48;
-  TableRows rows{tracing::fit_columns()};
-  std::vector<std::string> long_names{""};
-  for (const tracing::OperationFit& operation : operations) {
-    std::vector<std::string>& cells = rows.emplace_back(fit_cells(operation));
+  std::vector<std::string> long_names;
+  for (std::vector<std::string>& cells : rows) {
     long_names.push_back(columns(cells.front()) > kNameColumnsMax ? std::exchange(cells.front(), "") : "");
-    if (operation.verdict() == tracing::FitVerdict::differs)
-      cells.back() = paint.verdict(Verdict::failed, cells.back());
+    if (cells.back().starts_with("✗")) cells.back() = paint.verdict(Verdict::failed, cells.back());
   }
   const std::string table = table_text(rows);
   const std::vector<std::string_view> lines = parts_between(table, "\n");
@@ -43,8 +40,16 @@ std::string import_text(const tracing::ImportReport& report, const ImportOptions
   const auto line = [](std::string_view text, std::size_t indent = 0) {
     return hanging(text, indent, {page().width, true}) + "\n";
   };
-  std::string text = line(report.summary) + line(tracing::kFitLegend) + "\n" + fit_table(report.operations, paint) +
-                     "\n" + line(fit_sentence(report)) + "\n";
+  TableRows operations{tracing::fit_columns()}, calls{tracing::call_columns()};
+  for (const tracing::OperationFit& operation : report.operations) operations.push_back(fit_cells(operation));
+  for (const tracing::CallFit& call : report.calls) calls.push_back(call_cells(call));
+  const bool differs = structure_differs(report);
+  std::string text = differs ? line(paint.verdict(Verdict::failed, "✗") + " " + structure_sentence(report)) + "\n" : "";
+  text += line(report.summary) + line(tracing::kFitLegend) + "\n";
+  if (!report.calls.empty()) text += fit_table(std::move(calls), paint) + "\n";
+  text += fit_table(std::move(operations), paint) + "\n";
+  if (!report.calls.empty() && !differs) text += line(structure_sentence(report));
+  text += line(fit_sentence(report)) + "\n";
   for (const tracing::ImportNote& note : report.notes)
     for (const std::string& item : note.items) {
       text += paint.bold(padded(&item == &note.items.front() ? note.heading : "", kHeadingColumns));

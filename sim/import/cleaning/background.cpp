@@ -40,7 +40,7 @@ void leave_out_polls(Calls& calls) {
   for (const Call& call : calls) {
     if (call.parent == kNone) continue;
     has_children[call.parent] = true;
-    if (calls[call.parent].kind == PeerKind::topic && call.purpose != Purpose::poll)
+    if (calls[call.parent].kind == PeerKind::topic && call.purpose == Purpose::request)
       processed.add(key_of({call.parent, call.service}));
   }
   for (Index i = 0; i < calls.size(); ++i) {
@@ -64,6 +64,7 @@ void leave_out_background(Calls& calls, const TextTable& texts) {
     if (call.purpose == Purpose::health_check || is_pool_check) whole.left_out = Mess::health_checks;
     if (call.purpose == Purpose::telemetry) whole.left_out = Mess::telemetry;
     if (call.purpose == Purpose::stream) whole.left_out = Mess::streams;
+    if (call.purpose == Purpose::settlement) call.left_out = Mess::settlements;
   }
   leave_out_polls(calls);
   leave_out_streams(calls, texts);

@@ -45,8 +45,45 @@ Index find_enclosing(const Calls& calls, const std::vector<Index>& candidates, I
   return best;
 }
 
+// A callee without spans can be another name of a service that loses the context. It is, if most calls to it enclose a
+// trace that starts at that service with the same operation or address.
+void find_other_names(Calls& calls) {
+  Counts traced, unanswered, enclosing, votes;
+  for (const Call& call : calls)
+    if (call.callee != Callee::unseen) traced.add(call.service);
+  const auto is_candidate = [&](const Call& call) { return call.is_unanswered() && traced[call.service] == 0; };
+  const auto operation_of = [](const Call& call) -> Key {
+    return call.name_source == NameSource::generic ? 0 : call.operation;
+  };
+  const Groups by_operation =
+      group_by_start(calls, [&](const Call& call) { return is_candidate(call) ? operation_of(call) : 0; });
+  const Groups by_address =
+      group_by_start(calls, [&](const Call& call) -> Key { return is_candidate(call) ? call.address : 0; });
+  for (const Call& call : calls)
+    if (is_candidate(call)) unanswered.add(call.service);
+  FlatTable<TextId> services;  // by their other names
+  for (Index i = 0; i < calls.size(); ++i) {
+    const Call& root = calls[i];
+    if (!root.is_root() || root.callee != Callee::server) continue;
+    const auto suits = [&](const Call& call) {
+      return calls[call.parent].service != root.service &&
+             enclosing[key_of({call.trace, Key(call.at_caller.start), root.service})] == 0;
+    };
+    Index found = find_enclosing(calls, by_operation[operation_of(root)], i, suits);
+    if (found == kNone) found = find_enclosing(calls, by_address[root.address], i, suits);
+    if (found == kNone) continue;
+    const Call& call = calls[found];
+    enclosing.add(key_of({call.trace, Key(call.at_caller.start), root.service}));
+    if (2 * votes.add(key_of({call.service, root.service})) > unanswered[call.service])
+      services.set(call.service, root.service);
+  }
+  for (Call& call : calls)
+    if (const TextId* service = services.find(call.service); service != nullptr && is_candidate(call))
+      call.service = *service;
+}
+
 // If the context does not reach a service, its caller has an unanswered call, and the service starts a new trace.
-void join_lost_context(Calls& calls, Tallies& tallies) {
+void join_lost_context(Calls& calls) {
   Counts served, entered;
   for (const Call& call : calls) {
     if (call.callee == Callee::server) served.add(call.operation_key());
@@ -60,7 +97,7 @@ void join_lost_context(Calls& calls, Tallies& tallies) {
     if (!root.is_root() || root.callee != Callee::server) continue;
     const Index found = find_enclosing(calls, unanswered[root.service], i, [&](const Call& call) {
       return (call.operation == root.operation || served[call.operation_key()] == 0) && call.purpose == root.purpose &&
-             (call.status == Status::ok) == (root.status == Status::ok);
+             call.can_have_method_of(root) && (call.status == Status::ok) == (root.status == Status::ok);
     });
     if (found == kNone) continue;
     root.parent = calls[found].parent;
@@ -68,12 +105,12 @@ void join_lost_context(Calls& calls, Tallies& tallies) {
     root.status = calls[found].status;
     root.has_caller_span = true;
     root.absorb(calls[found]);
-    tallies.add(Mess::lost_context);
+    root.guesses.add(Mess::lost_context);
   }
 }
 
 // An orphan belongs to a call of its own trace that encloses it, and that makes such calls in other traces.
-void reattach_orphans(Calls& calls, Tallies& tallies) {
+void reattach_orphans(Calls& calls) {
   Counts broken, edges;
   for (const Call& call : calls) {
     if (call.is_root() && call.is_orphan) broken.add(call.trace);
@@ -96,8 +133,8 @@ void reattach_orphans(Calls& calls, Tallies& tallies) {
       return edges[key_of({call.operation_key(), orphan.operation_key()})] > 0;
     });
     if (orphan.parent == kNone) continue;
+    orphan.guesses.add(Mess::reattached);
     if (calls[orphan.parent].service == orphan.service) calls[orphan.parent].absorb(orphan);
-    tallies.add(Mess::reattached);
   }
   for (const Index i : top_down(calls))
     if (Index& parent = calls[i].parent; parent != kNone && calls[parent].left_out) parent = calls[parent].parent;
@@ -106,7 +143,8 @@ void reattach_orphans(Calls& calls, Tallies& tallies) {
 // By service, and by operation.
 struct EntryCounts {
   Counts called, entered, intact;
-  Counts served;  // by service only
+  Counts served;      // by service only
+  Counts unanswered;  // by the name of the operation, and by that name with the caller
 };
 
 EntryCounts count_entries(const Calls& calls) {
@@ -114,6 +152,9 @@ EntryCounts count_entries(const Calls& calls) {
   for (const Call& call : calls) {
     if (call.left_out) continue;
     if (call.callee == Callee::server) counts.served.add(call.service);
+    if (call.is_unanswered() && call.name_source != NameSource::generic)
+      for (const Key key : {Key{call.operation}, key_of({call.operation, calls[call.parent].service})})
+        counts.unanswered.add(key);
     // A browser or a load generator is not a part of the system.
     const bool is_entry = call.parent == kNone || (calls[call.parent].callee == Callee::implied &&
                                                    calls[call.parent].is_root() && !calls[call.parent].is_orphan);
@@ -134,26 +175,34 @@ bool is_outside_traffic(const Call& orphan, const EntryCounts& counts) {
   return counts.intact[operation] > 0 || counts.intact[orphan.service] + counts.served[orphan.service] == 0;
 }
 
-void judge_roots(Calls& calls, Tallies& tallies) {
+// Other services call the root's service, or call an operation of its name without getting an answer.
+bool may_have_lost_context(const Call& root, const EntryCounts& counts) {
+  if (root.callee == Callee::implied) return counts.served[root.service] > 0;
+  return counts.called[root.service] >= counts.entered[root.service] ||
+         (counts.called[root.service] == 0 && root.callee == Callee::server &&
+          counts.unanswered[root.operation] > counts.unanswered[key_of({root.operation, root.service})]);
+}
+
+void judge_roots(Calls& calls) {
   const EntryCounts counts = count_entries(calls);
   for (Call& call : calls) {
     if (!call.is_root() || call.purpose != Purpose::request) continue;
     if (call.is_orphan && !is_outside_traffic(call, counts))
       call.left_out = Mess::orphans;
     else if (call.is_orphan)
-      tallies.add(Mess::orphan_entries);
-    else if (call.callee == Callee::implied ? counts.served[call.service] > 0
-                                            : counts.called[call.service] >= counts.entered[call.service])
-      tallies.add(Mess::inner_entries);
+      call.guesses.add(Mess::orphan_entries);
+    else if (may_have_lost_context(call, counts))
+      call.guesses.add(Mess::inner_entries);
   }
 }
 
 }  // namespace
 
-void repair_traces(Calls& calls, Tallies& tallies) {
-  join_lost_context(calls, tallies);
-  reattach_orphans(calls, tallies);
-  judge_roots(calls, tallies);
+void repair_traces(Calls& calls) {
+  find_other_names(calls);
+  join_lost_context(calls);
+  reattach_orphans(calls);
+  judge_roots(calls);
 }
 
 }  // namespace orrery::tracing::cleaning

@@ -36,21 +36,24 @@ class Examples {
 constexpr std::size_t kSameOperationKeys = 4;
 std::array<Key, 6> likeness_keys(const Call& call, TextId caller) {
   const CallerView& view = call.view;
-  const bool is_addressed_only = view.name_source == NameSource::generic && view.peer == 0 && view.address != 0;
+  // A library can give one name to all its spans, so only a route, a method or a path outweighs another address.
+  const bool names_operation = view.name_source == NameSource::declared || view.name_source == NameSource::url;
+  const bool is_addressed_only = !names_operation && view.peer == 0 && call.address != 0;
   return {
-      key_of({1, caller, view.name, view.peer, view.address, view.wrapper}),
-      key_of({2, caller, view.name, view.peer, view.address}),
+      key_of({1, caller, view.name, call.method, view.peer, call.address, view.wrapper}),
+      key_of({2, caller, view.name, call.method, view.peer, call.address}),
       is_addressed_only ? 0 : key_of({3, caller, view.name, view.peer, view.wrapper}),
       is_addressed_only ? 0 : key_of({4, view.name_source == NameSource::declared ? 0 : caller, view.name, view.peer}),
-      view.address == 0 ? 0 : key_of({5, view.peer, view.address}),
+      call.address == 0 ? 0 : key_of({5, view.peer, call.address}),
       view.peer == 0 ? 0 : key_of({6, view.peer})};
 }
 
 void follow_example(Call& call, const Call& example, bool is_same_operation) {
   call.service = example.service;
   call.kind = example.kind;
-  if (is_same_operation || call.name_source == NameSource::generic) {
+  if ((is_same_operation || call.name_source == NameSource::generic) && call.can_have_method_of(example)) {
     call.operation = example.operation;
+    if (call.method == 0) call.method = example.method;
     call.name_source = example.name_source;
     call.purpose = std::max(call.purpose, example.purpose);
   }
@@ -62,7 +65,7 @@ void follow_example(Call& call, const Call& example, bool is_same_operation) {
 // A driver can omit the attributes of a database from some spans, such as those of a batch or a commit.
 void find_unmarked_queries(Calls& calls) {
   const auto target_of = [&](const Call& call) {
-    return key_of({calls[call.parent].service, call.view.peer, call.view.address});
+    return key_of({calls[call.parent].service, call.view.peer, call.address});
   };
   Counts queries;
   for (const Call& call : calls)
@@ -129,7 +132,7 @@ class KnownServices {
     if (const TextId* only = by_operation_.find(call.operation); peer == 0 && only != nullptr && *only != caller)
       peer = *only;
     if (peer == 0 && call.name_source == NameSource::declared) peer = texts_.add(rpc_service(texts_[call.operation]));
-    if (peer == 0) return texts_.add(safe_name("peer of " + texts_[caller]));
+    if (peer == 0) return texts_.add(safe_name(std::string(kNamelessPeer) + texts_[caller]));
     if (services_.contains(key_of({peer}))) return peer;
     // "cart.shop" is a service in a namespace, but "api.example.com" is not the service "api".
     std::string_view host = texts_[peer];

@@ -13,16 +13,8 @@ namespace cleaning {
 
 namespace {
 
-void count_corrections(const Call& call, Tallies& tallies) {
-  tallies.add(Mess::doubled, call.doubled_spans);
-  tallies.add(Mess::internal, call.internal_spans);
-  if (call.is_unanswered()) tallies.add(Mess::unanswered);
-  if (call.has_placeholder) tallies.add(Mess::placeholders);
-  if (call.is_root() && call.sampling < 1) tallies.add(call.sampling > 0 ? Mess::sampled : Mess::rate_limited);
-}
-
-// Counts the spans of all others.
-std::vector<Index> kept_calls(Calls& calls, const TextTable& texts, Tallies& tallies) {
+// Also leaves out what is too deep, and what lies below a call that is left out.
+std::vector<Index> kept_calls(Calls& calls) {
   std::vector<Index> kept;
   std::vector<int> depths(calls.size(), 1);
   for (const Index i : top_down(calls)) {
@@ -32,23 +24,16 @@ std::vector<Index> kept_calls(Calls& calls, const TextTable& texts, Tallies& tal
       if (depths[i] > kCallDepthMax) call.left_out = Mess::too_deep;
       if (calls[call.parent].left_out) call.left_out = calls[call.parent].left_out;
     }
-    if (call.left_out) {
-      tallies.add(*call.left_out, call.spans);
-      if (call.left_out == Mess::orphans)
-        tallies.name(Mess::orphans, texts[call.service], texts[call.operation], call.spans);
-    } else {
-      count_corrections(call, tallies);
-      kept.push_back(i);
-    }
+    if (!call.left_out) kept.push_back(i);
   }
   return kept;
 }
 
 // Keeps only the texts in use, since the others can still hold ids, and renumbers them in the calls.
-std::vector<std::string> sorted_texts(Calls& calls, const std::vector<Index>& kept, TextTable texts) {
+std::vector<std::string> sorted_texts(Calls& calls, TextTable texts) {
   std::vector<TextId> used, new_ids(texts.size(), 0);
-  for (const Index i : kept)
-    for (const TextId id : {calls[i].service, calls[i].operation})
+  for (const Call& call : calls)
+    for (const TextId id : {call.service, call.operation})
       if (std::exchange(new_ids[id], kNone) == 0) used.push_back(id);
   sort_indices(used, [&](TextId a, TextId b) { return texts[a] < texts[b]; });
   std::vector<std::string> sorted = {""};
@@ -57,9 +42,9 @@ std::vector<std::string> sorted_texts(Calls& calls, const std::vector<Index>& ke
     new_ids[id] = static_cast<TextId>(sorted.size());
     sorted.push_back(texts[id]);
   }
-  for (const Index i : kept) {
-    calls[i].service = new_ids[calls[i].service];
-    calls[i].operation = new_ids[calls[i].operation];
+  for (Call& call : calls) {
+    call.service = new_ids[call.service];
+    call.operation = new_ids[call.operation];
   }
   return sorted;
 }
@@ -122,24 +107,27 @@ std::vector<RecordedPeriod> recorded_periods(const Calls& calls, std::vector<Ind
     for (const Index file : found.files) period.files.push_back(files[file]);
     period.traces.reserve(found.roots.size());
     for (const Index root : found.roots)
-      period.traces.push_back(
-          {.root = trees.tree(root), .weight = calls[root].sampling > 0 ? 1 / calls[root].sampling : 1});
+      period.traces.push_back({.root = trees.tree(root), .weight = calls[root].weight()});
   }
   return periods;
 }
 
 Calls cleaned_calls(std::vector<Span> spans, TextTable& texts, Tallies& tallies) {
-  const Vocabulary vocabulary(spans, texts);
   SpanForest forest = link_spans(std::move(spans), texts, tallies);
+  const Vocabulary vocabulary(forest.spans, texts);
+  count_spans(forest);
+  nest_layers(forest);
   infer_kinds(forest, tallies);
   judge_leaves(forest, vocabulary, texts, tallies);
   Calls calls = pair_spans(std::move(forest));
   name_callees(calls, texts);
   remove_personal_data(calls, vocabulary, texts);
+  separate_addresses(calls, vocabulary, texts);
   separate_kinds(calls, texts);
   name_forwarded_requests(calls, texts);
-  repair_traces(calls, tallies);
+  repair_traces(calls);
   leave_out_background(calls, texts);
+  separate_methods(calls, texts);
   correct_skew(calls, tallies);
   return calls;
 }
@@ -163,7 +151,8 @@ tl::expected<Recording, std::string> clean(SpanSet set) {
   TextTable texts(std::move(set.texts));
   Tallies tallies;
   cleaning::Calls calls = cleaning::cleaned_calls(std::move(set.spans), texts, tallies);
-  std::vector<cleaning::Index> kept = cleaning::kept_calls(calls, texts, tallies);
+  std::vector<cleaning::Index> kept = cleaning::kept_calls(calls);
+  cleaning::tally_calls(calls, texts, tallies);
   cleaning::Counts roots;
   for (const cleaning::Index i : kept) {
     recording.spans_used += calls[i].spans;
@@ -173,8 +162,10 @@ tl::expected<Recording, std::string> clean(SpanSet set) {
                "each span is used or counted");
   tallies.append_to(recording.tallies);
   if (kept.empty()) return because(cleaning::why_nothing_remains(recording.tallies, set.files));
-  recording.texts = cleaning::sorted_texts(calls, kept, std::move(texts));
+  recording.texts = cleaning::sorted_texts(calls, std::move(texts));
   recording.periods = cleaning::recorded_periods(calls, std::move(kept), set.files);
+  const RecordedPeriod& first = recording.periods.front();
+  recording.counted = cleaning::counted_calls(calls, first.seconds() ? std::optional(first.time) : std::nullopt);
   return recording;
 }
 

@@ -7,6 +7,8 @@ namespace orrery::tracing::cleaning {
 
 namespace {
 
+constexpr std::uint32_t kNamedLeavesMin = 10;
+
 void name_in_report(const SpanForest& forest, const Groups& leaves, const Vocabulary& vocabulary,
                     const TextTable& texts, Tallies& tallies) {
   std::vector<NameUse> names;
@@ -16,7 +18,8 @@ void name_in_report(const SpanForest& forest, const Groups& leaves, const Vocabu
   }
   const std::vector<std::string> filtered = filter_names(names, vocabulary, texts);
   for (std::size_t i = 0; i < names.size(); ++i)
-    tallies.name(Mess::internal, texts[names[i].scope], filtered[i], names[i].count);
+    if (names[i].count >= kNamedLeavesMin)
+      tallies.name(Mess::internal, call_name("", texts[names[i].scope], filtered[i]), names[i].count);
 }
 
 }  // namespace
@@ -40,7 +43,7 @@ void judge_leaves(SpanForest& forest, const Vocabulary& vocabulary, TextTable& t
       span.kind = SpanKind::client;
       span.peer_kind = PeerKind::database;
       span.peer = texts.add(safe_name(store + " of " + texts[span.service]));
-      tallies.add(Mess::named_queries);
+      forest.evidence[i].guesses.add(Mess::named_queries);
     } else if (span.duration >= forest.spans[forest.parents[i]].duration / kParentPerLeafMax) {
       long_leaves.add(key_of({span.service, span.name}), i);
     }

@@ -22,10 +22,18 @@ void add_caller_view(Call& call, const Span& span) {
     if (call.callee == Callee::unseen) take_name(call, span);
   }
   if (view.peer == 0) view.peer = span.peer;
-  if (view.address == 0) view.address = span.address;
+  if (view.server.host == 0) view.server = span.server;
+  if (call.address == 0) call.address = span.address;
+  if (call.method == 0) call.method = span.method;
+  view.is_client_error = view.is_client_error || span.is_client_error;
   view.has_response = view.has_response || span.has_response;
   if (call.callee == Callee::unseen) call.kind = std::max(call.kind, span.peer_kind);
   call.purpose = std::max(call.purpose, span.purpose);
+}
+
+// Some client spans record no outcome at all, and only the server knows whether its 404 was a failure.
+bool leaves_outcome_open(const Call& call) {
+  return call.status == Status::ok && (!call.view.has_response || call.view.is_client_error);
 }
 
 void add_callee_side(Call& call, const Span& span) {
@@ -37,16 +45,17 @@ void add_callee_side(Call& call, const Span& span) {
   if (span.name_source != NameSource::generic || (call.name_source == NameSource::generic && span.name != 0))
     take_name(call, span);
   call.purpose = std::max(call.purpose, span.purpose);
-  // Some client spans record no outcome at all.
-  if (call.status == Status::ok && span.status != Status::ok && !call.view.has_response &&
-      span.duration <= call.at_caller.length())
+  if (span.kind == SpanKind::server && span.method != 0) call.method = span.method;
+  if (span.kind == SpanKind::server && !call.has_caller_span) call.address = span.address;
+  if (leaves_outcome_open(call) && span.status != Status::ok && span.duration <= call.at_caller.length())
     call.status = Status::error;
 }
 
 void merge_server_span(Call& call, const Span& span) {
   if (span.name_source >= call.name_source && span.name != 0) take_name(call, span);
   if (call.purpose == Purpose::request) call.purpose = span.purpose;
-  if (call.status == Status::ok && !call.view.has_response) call.status = span.status;
+  if (leaves_outcome_open(call)) call.status = span.status;
+  if (call.method == 0) call.method = span.method;
   call.callee = Callee::server;
   ++call.doubled_spans;
 }
@@ -68,7 +77,7 @@ class Pairing {
       places_[i] = parent == kNone                  ? start_trace(span, span.parent != 0)
                    : places_[parent].is_caller_side ? place_in_send(span, parent)
                                                     : place_in_handler(span, parent);
-      ++calls_[places_[i].call].spans;
+      add_evidence(span, forest_.evidence[i], places_[i]);
     }
     return std::move(calls_);
   }
@@ -77,7 +86,24 @@ class Pairing {
   struct Place {
     Index call = kNone;
     bool is_caller_side = false;
+    bool is_first = false;  // the span begins its side of the call
   };
+
+  void add_evidence(const Span& span, const SpanEvidence& evidence, Place place) {
+    Call& call = calls_[place.call];
+    ++call.spans;
+    call.guesses.add(evidence.guesses);
+    if (span.is_batch && span.peer_kind == PeerKind::topic && place.is_first && span.purpose != Purpose::poll)
+      call.guesses.add(Mess::batches);
+    if (evidence.sends) ++call.counted;
+    // A client span without a handler implies one, which is the parent of its call.
+    if (evidence.receives) ++calls_[place.is_caller_side ? call.parent : place.call].counted;
+  }
+
+  Place guessing(Mess guess, Place place) {
+    calls_[place.call].guesses.add(guess);
+    return place;
+  }
 
   Index add_call(const Span& span, Index parent) {
     Call& call = calls_.emplace_back();
@@ -95,12 +121,12 @@ class Pairing {
     calls_[index].has_caller_span = true;
     calls_[index].view.wrapper = wrapper;
     add_caller_view(calls_[index], span);
-    return {index, true};
+    return {index, true, true};
   }
 
   Place answer(const Span& span, Index call) {
     add_callee_side(calls_[call], span);
-    return span.is_outgoing() ? send(span, call, 0) : Place{call, false};
+    return span.is_outgoing() ? send(span, call, 0) : Place{call, false, true};
   }
 
   // For a callee's span without a span of the caller. A consumer that names its topic implies a message.
@@ -111,6 +137,7 @@ class Pairing {
       message.kind = PeerKind::topic;
       message.view.peer = span.peer;
       message.status = Status::ok;
+      message.guesses.add(Mess::implied_messages);
       const std::int64_t time =
           message.parent == kNone ? span.start : std::min(span.start, calls_[message.parent].at_callee.end);
       message.at_caller = message.at_callee = {time, time};
@@ -134,7 +161,8 @@ class Pairing {
         call.view.peer = span.peer;
       }
       if (call.kind != PeerKind::topic)
-        return call.callee == Callee::unseen ? answer(span, place.call) : receive(span, call.parent);
+        return call.callee == Callee::unseen ? answer(span, place.call)
+                                             : guessing(Mess::shared_clients, receive(span, call.parent));
       if (call.view.peer == 0 && span.kind == SpanKind::consumer) call.view.peer = span.peer;
       return answer(span, add_call(span, place.call));
     }
@@ -142,34 +170,50 @@ class Pairing {
     if (span.is_outgoing() && span.start > call.at_caller.end + kClockResolution)
       return send(span, call.parent, call.view.wrapper);
     if (span.is_outgoing()) add_caller_view(call, span);
+    // The phases of a call, and the transport of a query or a message, can have several spans.
+    if (span.is_outgoing() && call.counted > 0) call.guesses.add(Mess::merged_requests);
     ++(span.is_outgoing() ? call.doubled_spans : call.internal_spans);
-    return place;
+    return {place.call, true};
   }
 
   Place place_in_handler(const Span& span, Index parent) {
     const Place place = places_[parent];
     const Span& outer = forest_.spans[parent];
     Call& call = calls_[place.call];
-    if (span.is_outgoing()) return send(span, place.call, outer.name);
+    if (span.is_outgoing()) {
+      const Place sent = send(span, place.call, outer.name);
+      return span.service == call.service ? sent : guessing(Mess::foreign_clients, sent);
+    }
     if (span.is_incoming() && span.service != call.service) return receive(span, place.call);
     // A redirect or a cookie can carry the context into the user's next request.
     if (span.kind == SpanKind::server && span.start > call.at_callee.end + kClockResolution)
-      return start_trace(span, false);
-    if (span.kind == SpanKind::consumer && outer.kind != SpanKind::consumer && span.purpose != Purpose::poll)
-      return receive(span, place.call);
-    if (span.is_incoming() && nested_servers_[parent] == 1 && span.purpose != Purpose::poll)
+      return guessing(Mess::continued_traces, start_trace(span, false));
+    const bool is_request = span.is_incoming() && span.purpose != Purpose::poll;
+    if (is_request && span.kind == SpanKind::consumer) {
+      if (outer.kind != SpanKind::consumer || (outer.purpose == Purpose::poll && !place.is_first))
+        return receive(span, place.call);
+      if (outer.purpose == Purpose::poll && nested_servers_[parent] > 1) return deliver_from_batch(span, call.parent);
+    }
+    if (is_request && nested_servers_[parent] == 1)
       merge_server_span(call, span);
     else
       ++call.internal_spans;
+    if (is_request && nested_servers_[parent] > 1) call.guesses.add(Mess::merged_requests);
     // A consumer's span can cover only the receipt, and its child the processing.
     if (outer.kind == SpanKind::consumer) {
       if (call.purpose == Purpose::poll) call.at_callee = interval_of(span);
       call.at_callee = {std::min(call.at_callee.start, span.start),
                         std::max(call.at_callee.end, interval_of(span).end)};
       call.at_caller = call.at_callee;
-      call.purpose = Purpose::request;
+      if (span.purpose != Purpose::settlement) call.purpose = Purpose::request;
     }
-    return place;
+    return {place.call, false};
+  }
+
+  // One receipt has brought several messages, and `span` processes one of them.
+  Place deliver_from_batch(const Span& span, Index message) {
+    if (message == kNone || !calls_[message].has_caller_span) return start_trace(span, false);
+    return answer(span, add_call(span, message));
   }
 
   const SpanForest& forest_;

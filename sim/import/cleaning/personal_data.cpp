@@ -44,6 +44,7 @@ class Renaming {
       if (names_[i].count >= kBehaviourCallsMin) namesakes.add(key_of({names_[i].scope, hash64(results_[i])}), i);
     for (const std::vector<Index>& names : namesakes.all())
       if (names.size() > 1) tell_apart(names);
+    if (field_ == &Call::service) mark_merged_peers();
     for (Index i = 0; i < names_.size(); ++i) {
       const TextId text = texts_.add(safe_name(results_[i]));
       if (text == names_[i].name) continue;
@@ -55,6 +56,15 @@ class Renaming {
   }
 
  private:
+  void mark_merged_peers() {
+    const auto result_of = [&](Index name) { return key_of({names_[name].scope, hash64(results_[name])}); };
+    Counts sources;
+    for (Index i = 0; i < names_.size(); ++i) sources.add(result_of(i));
+    for (Index i = 0; i < names_.size(); ++i)
+      if (sources[result_of(i)] > 1)
+        for (const Index call : members_.all()[i]) calls_[call].guesses.add(Mess::merged_addresses);
+  }
+
   void tell_apart(std::vector<Index> names) {
     sort_indices(names, [&](Index a, Index b) {
       return names_[a].count != names_[b].count ? names_[a].count > names_[b].count

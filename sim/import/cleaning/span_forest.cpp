@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "import/reading/names.h"
+
 namespace orrery::tracing::cleaning {
 
 namespace {
@@ -36,7 +38,8 @@ void complete_with(Span& whole, const Span& part) {
   if (whole.start == kNoTime) whole.start = part.start;
   if (whole.duration == kNoTime) whole.duration = part.duration;
   if (whole.kind == SpanKind::unknown) whole.kind = part.kind;
-  if (whole.peer == 0) whole.peer = part.peer;
+  for (const auto field : {&Span::peer, &Span::code, &Span::method, &Span::service_namespace, &Span::peer_namespace})
+    if (whole.*field == 0) whole.*field = part.*field;
   if (whole.name == 0 || (part.name != 0 && part.name_source > whole.name_source)) {
     whole.name = part.name;
     whole.name_source = part.name_source;
@@ -83,6 +86,40 @@ Index find_span(const std::vector<Span>& spans, std::uint64_t trace, std::uint64
   return best;
 }
 
+// A name is unique only within its namespace. One that occurs in several becomes "NAME.NAMESPACE", as in Kubernetes.
+void add_namespaces(std::vector<Span>& spans, TextTable& texts) {
+  Counts pairs, namespaces;
+  const auto add = [&](TextId name, TextId scope) {
+    if (name != 0 && pairs.add(key_of({name, scope})) == 1) namespaces.add(name);
+  };
+  for (const Span& span : spans) {
+    add(span.service, span.service_namespace);
+    if (span.peer_namespace != 0) add(span.peer, span.peer_namespace);
+  }
+  const auto qualify = [&](TextId& name, TextId scope) {
+    if (scope != 0 && namespaces[name] > 1) name = texts.add(safe_name(texts[name] + "." + texts[scope]));
+  };
+  for (Span& span : spans) {
+    qualify(span.service, span.service_namespace);
+    qualify(span.peer, span.peer_namespace);
+  }
+}
+
+// A span that creates a message stands for it, so the span that sends it later is no second message.
+void merge_sends(std::vector<Span>& spans) {
+  for (Span& span : spans) {
+    if (span.kind != SpanKind::producer || span.creates_message) continue;
+    const auto creates = [](const Span& other) { return other.creates_message ? 1 : 0; };
+    Index created = find_span(spans, span.linked_trace, span.linked_id, creates);
+    if (created == kNone) created = find_span(spans, span.trace, span.parent, creates);
+    if (created == kNone || spans[created].service != span.service) continue;
+    spans[created].status = std::max(spans[created].status, span.status);
+    span.kind = SpanKind::internal;
+    span.peer = 0;
+    span.peer_kind = PeerKind::service;
+  }
+}
+
 Index find_parent(const std::vector<Span>& spans, const Span& span) {
   if (span.is_incoming()) {
     const Index sender =
@@ -104,6 +141,8 @@ Index find_parent(const std::vector<Span>& spans, const Span& span) {
 SpanForest link_spans(std::vector<Span> spans, TextTable& texts, Tallies& tallies) {
   SpanForest forest;
   forest.spans = distinct_spans(std::move(spans), texts, tallies);
+  add_namespaces(forest.spans, texts);
+  merge_sends(forest.spans);
   for (Span& span : forest.spans) {
     if (span.parent == span.id) span.parent = 0;  // some tracers mark a root this way
     forest.parents.push_back(find_parent(forest.spans, span));
@@ -121,7 +160,10 @@ SpanForest link_spans(std::vector<Span> spans, TextTable& texts, Tallies& tallie
       span.name_source = NameSource::url;
       span.has_placeholder = texts[span.name].find('{') != std::string::npos;
     }
-    if (span.is_timed()) forest.order.push_back(i);
+    if (span.is_timed())
+      forest.order.push_back(i);
+    else
+      tallies.name(Mess::unfinished, texts[span.service]);
   }
   tallies.add(Mess::parent_loops, static_cast<std::int64_t>(forest.spans.size() - reachable.size()));
   tallies.add(Mess::unfinished, static_cast<std::int64_t>(reachable.size() - forest.order.size()));

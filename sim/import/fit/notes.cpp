@@ -122,10 +122,21 @@ NoteItems unknown_items(const DraftGaps& gaps, const std::string& advice) {
   return items;
 }
 
-NoteItems tally_items(const std::vector<Tally>& tallies, bool is_left_out) {
+std::string tally_text(const Tally& tally) {
+  constexpr std::size_t kListedMax = 10;
+  std::string text = tally.text;
+  const char* introduction = tally.named() == tally.count ? ":" : ", including";
+  for (std::size_t i = 0; i < std::min(tally.parts.size(), kListedMax); ++i)
+    text += fmt::format("{} {} ({})", i == 0 ? introduction : ";", tally.parts[i].name, tally.parts[i].count);
+  if (tally.parts.size() > kListedMax)
+    text += fmt::format("; and {} more, which --json lists", tally.parts.size() - kListedMax);
+  return single_line(text);
+}
+
+NoteItems tally_items(const std::vector<Tally>& tallies, bool is_left_out, bool is_guess) {
   NoteItems items;
   for (const Tally& tally : tallies)
-    if (tally.is_left_out == is_left_out) items.push_back(single_line(tally.text));
+    if (tally.is_left_out == is_left_out && tally.is_guess == is_guess) items.push_back(tally_text(tally));
   return items;
 }
 
@@ -154,8 +165,9 @@ std::vector<ImportNote> import_notes(const Recording& recording, const Limits& l
   std::vector<ImportNote> notes{{"Found", found_items(recording, limits, draft)},
                                 {"Assumed", assumed_items(gaps)},
                                 {"Unknown", unknown_items(gaps, capacity_advice(recording, draft, loads))},
-                                {"Left out", tally_items(tallies, true)},
-                                {"Corrected", tally_items(tallies, false)}};
+                                {"Guessed", tally_items(tallies, false, true)},
+                                {"Left out", tally_items(tallies, true, false)},
+                                {"Corrected", tally_items(tallies, false, false)}};
   std::erase_if(notes, [](const ImportNote& note) { return note.items.empty(); });
   return notes;
 }

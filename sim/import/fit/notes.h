@@ -9,14 +9,14 @@
 namespace orrery::tracing {
 
 struct ImportNote {
-  std::string heading;  // Found, Assumed, Unknown, Left out or Corrected
+  std::string heading;  // Found, Assumed, Unknown, Guessed, Left out or Corrected
   std::vector<std::string> items = {};
 };
 
 // The size of the recording, and the draft's load.
 std::string recording_summary(const Recording& recording, const Draft& draft);
 
-// Only the notes that have items. It needs none of the recording's periods.
+// Only the notes that have items. It needs none of the recording's traces.
 std::vector<ImportNote> import_notes(const Recording& recording, const Limits& limits, const Draft& draft,
                                      const std::vector<Tally>& tallies, const std::vector<LoadFit>& loads);
 

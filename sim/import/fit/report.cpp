@@ -1,8 +1,12 @@
 #include "import/fit/report.h"
 
+#include <algorithm>
+#include <cmath>
+
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "import/reading/tallies.h"
 #include "input/input_report.h"
 #include "kit/captions.h"
 #include "text/safe_text.h"
@@ -50,6 +54,66 @@ Json operation_json(const OperationFit& fit) {
           {"simulated", figures_json(fit.simulated, fit.has_tail())},
           {"verdict", kVerdicts[static_cast<std::size_t>(fit.verdict())]},
           {"cells", fit_cells(fit)}};
+}
+
+std::string call_text(const CallFit& call) {
+  const std::string caller = call.is_orphan ? "(missing caller)" : call.is_entry() ? "(entry)" : call.caller;
+  return single_line(call_name(caller, call.service, call.operation));
+}
+
+std::string rate_pair(const CallFit& call) {
+  const auto text = [](double rate) { return rate < 100 ? fmt::format("{:.3g}", rate) : fmt::format("{:.0f}", rate); };
+  return fmt::format("{} / {}", text(call.recorded_rate), text(call.simulated_rate));
+}
+
+std::string call_deviation(const CallFit& call) {
+  if (call.simulated_rate == 0) return "missing";
+  if (call.recorded_rate == 0) return "not recorded";
+  return fmt::format("{:+.0f}%", 100 * (call.simulated_rate / call.recorded_rate - 1));
+}
+
+Json call_json(const CallFit& call) {
+  constexpr const char* kVerdicts[] = {"agrees", "differs", "too_rare"};
+  const auto text_or_null = [](const std::string& text) { return text.empty() ? Json() : Json(text); };
+  return {{"caller", text_or_null(call.caller)},
+          {"service", call.service},
+          {"operation", text_or_null(call.operation)},
+          {"entry", call.is_entry()},
+          {"count", call.count},
+          {"recorded_rate", call.recorded_rate},
+          {"simulated_rate", call.simulated_rate},
+          {"verdict", kVerdicts[static_cast<std::size_t>(call.verdict)]},
+          {"cells", call_cells(call)}};
+}
+
+Json structure_json(const ImportReport& report) {
+  Json json{{"verdict", report.calls.empty()        ? "unknown"
+                        : structure_differs(report) ? "differs"
+                                                    : "agrees"},
+            {"text", structure_sentence(report)},
+            {"columns", call_columns()},
+            {"calls", Json::array()},
+            {"guessed", Json::array()},
+            {"dropped", Json::array()}};
+  for (const CallFit& call : report.calls) json["calls"].push_back(call_json(call));
+  for (const Tally& tally : report.tallies)
+    for (const TallyPart& part : tally.parts)
+      json[tally.is_left_out ? "dropped" : "guessed"].push_back(
+          {{"key", tally.key}, {"call", part.name}, {"count", part.count}});
+  return json;
+}
+
+// The check cannot see a wrong guess, so its verdict says whether there are any.
+std::string caveat_sentence(const std::vector<Tally>& tallies) {
+  std::int64_t guesses = 0, dropped = 0;
+  for (const Tally& tally : tallies) {
+    if (tally.is_guess) guesses += tally.named();
+    if (tally.is_left_out) dropped += tally.named();
+  }
+  std::string deeds;
+  if (guesses > 0) deeds = fmt::format("made {} {}", guesses, guesses == 1 ? "guess" : "guesses");
+  if (dropped > 0) deeds += fmt::format("{}left out {}", guesses > 0 ? " and " : "", counted_noun(dropped, "span"));
+  return deeds.empty() ? "" : fmt::format(" The import {}; see the notes.", deeds);
 }
 
 std::string own_load_sentence(const ImportReport& report) {
@@ -105,6 +169,38 @@ std::vector<std::string> fit_cells(const OperationFit& operation) {
           verdict_cell(operation)};
 }
 
+std::vector<std::string> call_columns() { return {"Call", "Count", "Per second", "Fit"}; }
+
+std::vector<std::string> call_cells(const CallFit& call) {
+  return {call_text(call), std::to_string(call.count), rate_pair(call),
+          call.verdict == CallVerdict::differs  ? "✗ " + call_deviation(call)
+          : call.verdict == CallVerdict::agrees ? "✓"
+                                                : "too rare"};
+}
+
+bool structure_differs(const ImportReport& report) {
+  return std::ranges::count(report.calls, CallVerdict::differs, &CallFit::verdict) > 0;
+}
+
+std::string structure_sentence(const ImportReport& report) {
+  if (report.calls.empty()) return "";
+  const auto count = [&](CallVerdict verdict) { return std::ranges::count(report.calls, verdict, &CallFit::verdict); };
+  const std::string judged = counted_noun(std::ssize(report.calls) - count(CallVerdict::too_rare), "call");
+  std::string text =
+      fmt::format("The draft's rates agree with the spans for {} of {}.", count(CallVerdict::agrees), judged);
+  if (structure_differs(report)) {
+    const CallFit& worst = *std::ranges::max_element(report.calls, {}, [](const CallFit& call) {
+      return call.verdict == CallVerdict::differs ? std::abs(call.simulated_rate - call.recorded_rate) : 0;
+    });
+    text = fmt::format("The draft's rates differ from the spans for {} of {}, most for {} ({}).",
+                       count(CallVerdict::differs), judged, call_text(worst), call_deviation(worst));
+    if (report.has_incident) text += " The spans include an incident, which the draft leaves out.";
+  }
+  if (const auto rare = count(CallVerdict::too_rare); rare > 0)
+    text += fmt::format(" {} more {} too rare to judge.", rare, rare == 1 ? "is" : "are");
+  return text + caveat_sentence(report.tallies);
+}
+
 std::string fit_sentence(const ImportReport& report) {
   if (report.run_error) return "The draft could not be run, so its fit is unknown.";
   std::string text = own_load_sentence(report);
@@ -118,6 +214,8 @@ Json import_json(const ImportReport& report) {
             {"operations", Json::array()}, {"notes", Json::array()}, {"left_out", Json::object()},
             {"corrected", Json::object()}};
   for (const OperationFit& operation : report.operations) json["operations"].push_back(operation_json(operation));
+  if (structure_differs(report)) json["fit"] = structure_sentence(report) + " " + fit_sentence(report);
+  json["structure"] = structure_json(report);
   json["other_loads"] = Json::array();
   for (const LoadFit& load : report.other_loads) {
     json["other_loads"].push_back({{"rate", load.draft.rate()}, {"source", load.source}});

@@ -7,6 +7,7 @@
 
 #include "core/trace_context.h"
 #include "export/traces/run_spans.h"
+#include "import/fit/run_calls.h"
 #include "import/limits/statistics.h"
 #include "run/child_process.h"
 
@@ -18,6 +19,30 @@ void to_json(nlohmann::ordered_json& json, const CallFigures& figures) {
 
 void from_json(const nlohmann::ordered_json& json, CallFigures& figures) {
   figures = {json.at(0), json.at(1), json.at(2), json.at(3)};
+}
+
+void to_json(nlohmann::ordered_json& json, const SimulatedCall& call) {
+  json = std::tie(call.caller, call.service, call.operation, call.count);
+}
+
+void from_json(const nlohmann::ordered_json& json, SimulatedCall& call) {
+  call = {json.at(0), json.at(1), json.at(2), json.at(3)};
+}
+
+// What one run sends back from its process.
+struct DraftRun {
+  std::vector<CallFigures> figures;  // of each operation
+  SimulatedCalls calls;
+};
+
+void to_json(nlohmann::ordered_json& json, const DraftRun& run) {
+  json = std::tie(run.figures, run.calls.seconds, run.calls.calls);
+}
+
+void from_json(const nlohmann::ordered_json& json, DraftRun& run) {
+  json.at(0).get_to(run.figures);
+  json.at(1).get_to(run.calls.seconds);
+  json.at(2).get_to(run.calls.calls);
 }
 
 namespace {
@@ -108,10 +133,9 @@ std::vector<CallSamples> samples_of_spans(const Scenario& scenario, const traces
   return samples;
 }
 
-// The figures of each operation.
-tl::expected<std::vector<CallFigures>, std::string> run_draft(const Scenario& scenario, const RunPlan& plan, int run,
-                                                              const std::vector<OperationFit>& operations,
-                                                              const std::function<void(double)>& on_progress) {
+tl::expected<DraftRun, std::string> run_draft(const Draft& draft, const Scenario& scenario, const RunPlan& plan,
+                                              int run, const std::vector<OperationFit>& operations,
+                                              const std::function<void(double)>& on_progress) {
   RunBudget budget(kSimulatedRecordsMax / plan.runs, on_progress);
   RunRequest request;
   request.seed = scenario.seed + run;
@@ -120,37 +144,36 @@ tl::expected<std::vector<CallFigures>, std::string> run_draft(const Scenario& sc
   traces::RunSpans spans;
   if (const auto result = traces::run_with_spans(scenario, request, spans); !result)
     return tl::unexpected(result.error());
-  std::vector<CallFigures> figures;
+  DraftRun result{{}, count_run_calls(draft, scenario, spans)};
   for (CallSamples& samples : samples_of_spans(scenario, spans, plan.measured, operations))
-    figures.push_back(samples.figures());
-  return figures;
+    result.figures.push_back(samples.figures());
+  return result;
 }
 
 }  // namespace
 
-tl::expected<void, RunError> simulate_operations(const Draft& draft, const std::string& file_name, Duration period,
-                                                 std::vector<OperationFit>& operations,
-                                                 const std::function<void(double)>& on_progress) {
+tl::expected<SimulatedCalls, RunError> simulate_operations(const Draft& draft, const std::string& file_name,
+                                                           Duration period, std::vector<OperationFit>& operations,
+                                                           const std::function<void(double)>& on_progress) {
   const RunPlan plan = plan_runs(draft, period, operations);
   const auto scenario = load_scenario_text(scenario_text_as(draft_yaml(draft), file_name),
                                            {"", {{"run_for", fmt::format("{:.3f}s", plan.measured + plan.drain)}}});
   if (!scenario) return tl::unexpected(RunError{RunError::Kind::input, scenario.error().str()});
-  std::vector<std::vector<CallFigures>> runs;
+  std::vector<DraftRun> runs;
   for (int run = 0; run < plan.runs; ++run) {
     const auto on_share = [&](double share) { on_progress((run + share) / plan.runs); };
-    auto figures =
-        launch_as<std::vector<CallFigures>>([&] { return run_draft(*scenario, plan, run, operations, on_share); });
-    if (!figures) return tl::unexpected(figures.error());
-    runs.push_back(*std::move(figures));
+    auto result = launch_as<DraftRun>([&] { return run_draft(draft, *scenario, plan, run, operations, on_share); });
+    if (!result) return tl::unexpected(result.error());
+    runs.push_back(*std::move(result));
   }
   for (std::size_t i = 0; i < operations.size(); ++i)
     for (const auto figure : kFitFigures) {
       std::vector<double> values;
       values.reserve(runs.size());
-      for (const std::vector<CallFigures>& run : runs) values.push_back(static_cast<double>(run.at(i).*figure));
+      for (const DraftRun& run : runs) values.push_back(static_cast<double>(run.figures.at(i).*figure));
       operations[i].simulated.*figure = static_cast<std::int64_t>(median_value(values));
     }
-  return {};
+  return runs.front().calls;
 }
 
 }  // namespace orrery::tracing

@@ -13,7 +13,7 @@ namespace orrery::tracing::model {
 
 namespace {
 
-// Fewer traces are probably chosen examples, and show neither a rate nor a pace.
+// Fewer traces show no pace.
 constexpr std::int64_t kLoadTracesMin = 10;
 constexpr double kAssumedRate = 1;
 // The range of the language, with room for the knob.
@@ -120,8 +120,7 @@ void assume_load(const Recording& recording, bool calls_topic, DraftGroup& clien
 
 void set_load(const Recording& recording, const RecordedPeriod& period, bool calls_topic, DraftGroup& client) {
   for (DraftShare& share : client.mix) share.share = 0;
-  const std::int64_t traces = std::ssize(period.traces);
-  if (traces < kLoadTracesMin || period.time.length() <= 0) return assume_load(recording, calls_topic, client);
+  if (!period.seconds()) return assume_load(recording, calls_topic, client);
   std::vector<Interval> requests;
   double weights = 0;
   for (const RecordedTrace& trace : period.traces)
@@ -130,8 +129,7 @@ void set_load(const Recording& recording, const RecordedPeriod& period, bool cal
       weights += trace.weight;
       requests.push_back(trace.root.at_caller);
     }
-  // The period ends with the last start, so it lacks one interval.
-  const double seconds = Duration::nanoseconds(period.time.length()).seconds() * traces / (traces - 1);
+  const double seconds = *period.seconds();
   normalise(client.mix);
   client.rate = std::clamp(std::max(1.0, weights) / seconds, kRateMin, kRateMax);
   client.arrivals = {"", Basis::measured,

@@ -4,12 +4,14 @@
 
 #include <array>
 #include <cstdint>
+#include <span>
 #include <string_view>
 
 namespace orrery::tracing {
 
 enum class Attribute : std::uint8_t {
   service,
+  service_namespace,
   instance,
   process,  // on a span, its keys can describe a user's machine
   kind,
@@ -23,7 +25,9 @@ enum class Attribute : std::uint8_t {
   rpc_method,
   rpc_status,
   peer,
+  peer_namespace,
   host,
+  socket,
   port,
   db_system,
   db_name,
@@ -35,6 +39,7 @@ enum class Attribute : std::uint8_t {
   topic,
   temporary_topic,
   message_operation,
+  message_count,
   error,
   error_type,
   status,
@@ -44,6 +49,14 @@ enum class Attribute : std::uint8_t {
   sample_rate,
   trace_state,
 };
+
+struct AttributeRow {
+  Attribute attribute;
+  std::string_view keys;  // with spaces between them; the preferred key comes first
+  std::string_view use;   // for the manual
+};
+// One row for each attribute. The table in docs/model/traces.md is generated from it.
+std::span<const AttributeRow> attribute_rows();
 
 // It refers to the texts that it is given.
 class Attributes {

@@ -25,12 +25,20 @@ SpanKind declared_kind(std::string_view text) {
   return is_one_of(text, "5 consumer span_kind_consumer") ? SpanKind::consumer : SpanKind::unknown;
 }
 
+// The type of a messaging operation. Older conventions, and the names of operations, have other words for the types.
+bool is_receive(const Attributes& attributes) {
+  return is_one_of(attributes[Attribute::message_operation], "poll receive");
+}
+bool is_settle(const Attributes& attributes) {
+  return is_one_of(attributes[Attribute::message_operation], "abandon ack commit complete nack settle");
+}
+
 // The conventions allow the kind "client" for sending, receiving and settling a message.
 SpanKind span_kind(const Attributes& attributes) {
   const std::string_view operation = attributes[Attribute::message_operation];
   if (is_one_of(operation, "create publish send")) return SpanKind::producer;
-  if (is_one_of(operation, "deliver process receive")) return SpanKind::consumer;
-  return operation == "settle" ? SpanKind::internal : declared_kind(attributes[Attribute::kind]);
+  if (is_one_of(operation, "deliver process") || is_receive(attributes)) return SpanKind::consumer;
+  return is_settle(attributes) ? SpanKind::internal : declared_kind(attributes[Attribute::kind]);
 }
 
 PeerKind peer_kind_of(SpanKind kind, const Attributes& attributes) {
@@ -93,8 +101,18 @@ std::string name_from_url(std::string_view name, const Attributes& attributes) {
   return path.empty() ? path : joined(http_method(name, attributes), " ", path);
 }
 
-ChosenName request_name(std::string_view name, const Attributes& attributes) {
-  const std::string_view route = attributes[Attribute::route], rpc = attributes[Attribute::rpc_method];
+// The conventions call each method that they do not know "HTTP". Empty if the span has no method.
+std::string method_label(const Attributes& attributes) {
+  std::string method(attributes[Attribute::method]);
+  if (!is_http_method(method) && method != "QUERY") return method.empty() ? "" : "HTTP";
+  for (char& letter : method)
+    if (ascii::is_lower(letter)) letter = static_cast<char>(letter - 'a' + 'A');
+  return method;
+}
+
+ChosenName request_name(std::string_view name, PeerKind kind, const Attributes& attributes) {
+  const std::string_view route = attributes[Attribute::route];
+  const std::string_view rpc = attributes[Attribute::rpc_method] == "_OTHER" ? "" : attributes[Attribute::rpc_method];
   const bool is_generic = is_generic_name(name);
   if (!is_generic_name(route) && (is_generic || name.ends_with(route) || route.find('/') != std::string_view::npos))
     return {joined(http_method(name, attributes), " ", route), NameSource::declared};
@@ -102,6 +120,9 @@ ChosenName request_name(std::string_view name, const Attributes& attributes) {
   if (std::string full = joined(attributes[Attribute::rpc_service], "/", rpc);
       !rpc.empty() && (is_generic || name.ends_with(rpc)))
     return {is_generic || name.ends_with(full) ? std::move(full) : std::string(name), NameSource::declared};
+  // Zipkin writes names in lower case, so only a name that lacks the method in any case is replaced.
+  if (!rpc.empty() && kind == PeerKind::service && ascii::lower(name).find(ascii::lower(rpc)) == std::string::npos)
+    return {joined(attributes[Attribute::rpc_service], "/", rpc), NameSource::declared};
   if (is_statement(name) && contains_one_of(name, "from into = '")) return {sql_summary(name), NameSource::declared};
   if (!is_generic) return {std::string(name), is_grpc_name(name) ? NameSource::declared : NameSource::span};
   const std::string_view path = request_path(attributes);
@@ -110,10 +131,23 @@ ChosenName request_name(std::string_view name, const Attributes& attributes) {
   return {name_from_url(name, attributes), NameSource::url};
 }
 
-UrlParts peer_address(const Attributes& attributes) {
-  std::string_view host = attributes[Attribute::host];
+// A gRPC target names the server in its path, as in "dns:///cart:80" and "zk://zookeeper:2181/cart". The host before
+// that path is a registry. A list of addresses and the path of a socket have no name, and stay whole.
+UrlParts split_target(std::string_view target) {
+  if (target.starts_with('/') || is_one_of(target.substr(0, target.find(':')), "ipv4 ipv6 unix unix-abstract"))
+    return {target, "", ""};
+  if (target.starts_with("dns:") && std::ranges::count(target, ':') == 2 && target.find('/') == std::string_view::npos)
+    target.remove_prefix(target.find(':') + 1);
+  const UrlParts parts = split_url(target);
+  const bool has_resolver = target.find("://") != std::string_view::npos && !target.starts_with("http");
+  const std::string_view server = parts.path.substr(parts.path.rfind('/') + 1);
+  return has_resolver && !server.empty() ? split_url(server) : parts;
+}
+
+UrlParts peer_address(PeerKind kind, const Attributes& attributes) {
+  std::string_view host = attributes[attributes.has(Attribute::host) ? Attribute::host : Attribute::socket];
   host.remove_prefix(host.rfind('|') + 1);  // Istio names a cluster "outbound|80||HOST"
-  UrlParts address = split_url(host);
+  UrlParts address = kind == PeerKind::service ? split_target(host) : split_url(host);
   const UrlParts url = split_url(attributes[Attribute::url]);
   if (!url.host.empty() && (address.host.empty() || is_ip_address(address.host))) address = url;
   if (address.port.empty()) address.port = attributes[Attribute::port];
@@ -123,7 +157,25 @@ UrlParts peer_address(const Attributes& attributes) {
 // Empty for an address that names no service. OpenTracing allows an IPv4 address as one number.
 std::string_view host_name(std::string_view host) {
   const bool is_number = host.find_first_not_of("-0123456789") == std::string_view::npos;
-  return is_number || is_ip_address(host) || host == "localhost" ? "" : host.substr(0, host.find(".svc."));
+  const bool is_target = host.find_first_of("/:") != std::string_view::npos;
+  return is_number || is_target || is_ip_address(host) || host == "localhost" ? "" : host.substr(0, host.find(".svc."));
+}
+
+// A server's span often omits the default port.
+std::uint32_t address_hash(const UrlParts& address) {
+  return address.host.empty()
+             ? 0
+             : hash32(joined(address.host, ":", is_one_of(address.port, "80 443") ? "" : address.port));
+}
+
+ServerAddress server_address(PeerKind kind, const UrlParts& address, const Attributes& attributes, TextTable& texts) {
+  const std::string_view name = host_name(address.host), peer = attributes[Attribute::peer];
+  const bool is_database_host = attributes.has(Attribute::host) && (peer.empty() || is_store(peer));
+  if (address.host.empty() || (kind == PeerKind::database ? !is_database_host : !name.empty() || !peer.empty()))
+    return {};
+  ServerAddress server{texts.add(without_ids(name)), hash32(name.empty() ? address.host : name)};
+  std::from_chars(address.port.data(), address.port.data() + address.port.size(), server.port);
+  return server;
 }
 
 // The peer can be a whole connection string. Empty if it has only settings.
@@ -159,13 +211,28 @@ std::string code_names(std::string_view name, const Attributes& attributes) {
   return joined(method, " ", peer);
 }
 
+// By the conventions, these codes are errors only in a client's span. The first ones say that the server has refused
+// or not finished the request, so the call has failed. With the others, it has answered that the request is wrong.
+bool is_refusal(const Attributes& attributes) {
+  return is_one_of(attributes[Attribute::http_status], "408 429") ||
+         is_one_of(attributes[Attribute::rpc_status], "1 8 canceled cancelled resource_exhausted");
+}
+bool is_client_error(const Attributes& attributes) {
+  return (attributes[Attribute::http_status].starts_with('4') && !is_refusal(attributes)) ||
+         is_one_of(attributes[Attribute::rpc_status],
+                   "3 5 6 7 9 10 11 16 invalid_argument not_found already_exists permission_denied "
+                   "failed_precondition aborted out_of_range unauthenticated");
+}
+
 Status span_status(SpanKind kind, const Attributes& attributes) {
   const std::string_view http = attributes[Attribute::http_status], rpc = attributes[Attribute::rpc_status];
   if (is_one_of(attributes[Attribute::status], "1 ok status_code_ok")) return Status::ok;
+  if (kind == SpanKind::client && is_client_error(attributes)) return Status::ok;
   const bool has_expired = rpc == "4" || mentions_timeout(rpc);
   const bool has_failed = has_expired || is_one_of(attributes[Attribute::status], "2 error status_code_error") ||
                           (attributes.has(Attribute::error) && !is_one_of(attributes[Attribute::error], "0 false")) ||
                           attributes.has(Attribute::error_type) || http.starts_with('5') ||
+                          (kind == SpanKind::client && is_refusal(attributes)) ||
                           is_one_of(rpc, "2 12 13 14 15 unknown unimplemented internal unavailable data_loss");
   if (!has_failed) return Status::ok;
   if (has_expired) return Status::timeout;
@@ -198,7 +265,8 @@ Purpose purpose_of_name(std::string_view name) {
 }
 
 Purpose span_purpose(const Span& span, std::string_view name, const Attributes& attributes) {
-  if (attributes[Attribute::message_operation] == "receive") return Purpose::poll;
+  if (is_receive(attributes)) return Purpose::poll;
+  if (is_settle(attributes)) return Purpose::settlement;
   if (span.peer_kind != PeerKind::service) return Purpose::request;
   if (attributes[Attribute::http_status] == "101") return Purpose::stream;
   const std::string_view agent = attributes[Attribute::user_agent];
@@ -257,21 +325,29 @@ void describe_span(Span& span, std::string_view name, const Attributes& attribut
   span.kind = is_one_of(name, "dns.lookup tcp.connect tls.connect") ? SpanKind::internal : span_kind(attributes);
   // A conversion through Zipkin's format moves the attributes of the process to its spans.
   if (attributes.has(Attribute::instance)) span.instance = hash32(attributes[Attribute::instance]);
+  span.service_namespace = texts.add(safe_name(attributes[Attribute::service_namespace]));
   span.peer_kind = peer_kind_of(span.kind, attributes);
-  const ChosenName chosen =
-      span.peer_kind == PeerKind::database ? query_name(name, attributes) : request_name(name, attributes);
+  const ChosenName chosen = span.peer_kind == PeerKind::database ? query_name(name, attributes)
+                                                                 : request_name(name, span.peer_kind, attributes);
   const std::string safe = without_ids(chosen.text);
   span.name = texts.add(safe);
   span.name_source = chosen.source;
   span.code = texts.add(code_names(chosen.text, attributes));
   span.has_placeholder = safe != chosen.text && safe.find('{') != std::string::npos;
+  span.method = texts.add(method_label(attributes));
+  const bool has_address = span.is_outgoing() || span.kind == SpanKind::server || span.peer_kind == PeerKind::database;
+  const UrlParts address = has_address ? peer_address(span.peer_kind, attributes) : UrlParts();
+  span.address = address_hash(address);
   // The peer of a server span is its caller, which can be a user's machine.
   if (span.kind != SpanKind::server) {
-    const UrlParts address =
-        span.is_outgoing() || span.peer_kind == PeerKind::database ? peer_address(attributes) : UrlParts();
     span.peer = texts.add(peer_name(span.peer_kind, address.host, attributes));
-    if (!address.host.empty()) span.address = hash32(joined(address.host, ":", address.port));
+    span.peer_namespace = texts.add(safe_name(attributes[Attribute::peer_namespace]));
+    if (span.peer_kind != PeerKind::topic) span.server = server_address(span.peer_kind, address, attributes, texts);
   }
+  span.creates_message = attributes[Attribute::message_operation] == "create";
+  if (attributes.has(Attribute::message_count))
+    span.is_batch = number_or_zero(attributes[Attribute::message_count]) > 1;
+  span.is_client_error = span.kind == SpanKind::client && is_client_error(attributes);
   span.status = span_status(span.kind, attributes);
   span.has_response = attributes[Attribute::http_status].size() == 3 || attributes.has(Attribute::rpc_status);
   span.purpose = span_purpose(span, safe, attributes);
@@ -286,7 +362,8 @@ void describe_span(Span& span, std::string_view name, const Attributes& attribut
 SpanProcess describe_process(const Attributes& attributes, TextTable& texts) {
   const std::string_view instance =
       attributes[attributes.has(Attribute::instance) ? Attribute::instance : Attribute::process];
-  return {texts.add(safe_name(attributes[Attribute::service])), instance.empty() ? 0 : hash32(instance)};
+  return {texts.add(safe_name(attributes[Attribute::service])),
+          texts.add(safe_name(attributes[Attribute::service_namespace])), instance.empty() ? 0 : hash32(instance)};
 }
 
 }  // namespace orrery::tracing

@@ -9,11 +9,11 @@
 
 namespace orrery::tracing {
 
-// Sets the span's kind, instance, name, peer, status, purpose and sampling.
+// Sets all but the span's ids, times and service. Its links must have been read.
 void describe_span(Span& span, std::string_view name, const Attributes& attributes, TextTable& texts);
 
 struct SpanProcess {
-  TextId service = 0;
+  TextId service = 0, service_namespace = 0;
   std::uint32_t instance = 0;
 };
 SpanProcess describe_process(const Attributes& attributes, TextTable& texts);

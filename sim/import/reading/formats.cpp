@@ -92,6 +92,7 @@ void find_timeout(Span& span, JsonValue events) {
 
 // Jaeger stores OpenTelemetry's links as references too. The parent is in the same trace, and CHILD_OF is preferred.
 void read_jaeger_references(Span& span, JsonValue references) {
+  bool has_further_links = false;
   for (const JsonValue reference : references) {
     const std::uint64_t trace = reference["traceID"] ? parse_id(reference["traceID"]) : span.trace;
     const std::uint64_t id = parse_id(reference["spanID"]);
@@ -100,9 +101,12 @@ void read_jaeger_references(Span& span, JsonValue references) {
     } else if (span.linked_id == 0 && (id != span.parent || trace != span.trace)) {
       span.linked_trace = trace;
       span.linked_id = id;
+    } else if (id != span.parent && id != span.linked_id) {
+      has_further_links = true;
     }
   }
   if (span.parent == 0 && span.linked_trace == span.trace) span.parent = span.linked_id;
+  span.is_batch = has_further_links;
 }
 
 }  // namespace
@@ -115,6 +119,10 @@ ParsedSpan parse_otlp_span(JsonValue object, TextTable& texts) {
   const JsonValue link = object["links"].first();
   span.linked_trace = parse_id(link.either("traceId", "trace_id"));
   span.linked_id = parse_id(link.either("spanId", "span_id"));
+  for (const JsonValue other : object["links"]) {
+    const std::uint64_t id = parse_id(other.either("spanId", "span_id"));
+    if (id != span.linked_id && id != span.parent && span.linked_id != span.parent) span.is_batch = true;
+  }
   span.start = parse_time(object.either("startTimeUnixNano", "start_time_unix_nano"), 1);
   const std::int64_t end = parse_time(object.either("endTimeUnixNano", "end_time_unix_nano"), 1);
   if (span.start == kNoTime || end == kNoTime || (end == 0 && span.start > 0))
@@ -179,7 +187,7 @@ ParsedSpan parse_zipkin_span(JsonValue object, TextTable& texts) {
   if (object["shared"].text() == "true") attributes.add(Attribute::kind, "server");
   attributes.add(Attribute::instance, local.either("ipv4", "ipv6").text());
   attributes.add(Attribute::peer, remote["serviceName"].text());
-  attributes.add(Attribute::host, remote.either("ipv4", "ipv6").text());
+  attributes.add(Attribute::socket, remote.either("ipv4", "ipv6").text());
   attributes.add(Attribute::port, remote["port"].text());
   describe_span(span, object["name"].text(), attributes, texts);
   span.service = describe_process(attributes, texts).service;

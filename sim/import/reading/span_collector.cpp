@@ -71,6 +71,7 @@ bool SpanCollector::add(ParsedSpan span) {
 void SpanCollector::assign(std::size_t span, SpanProcess process) {
   Span& own = collected_.set.spans[span];
   own.service = process.service;
+  if (own.service_namespace == 0) own.service_namespace = process.service_namespace;
   if (own.instance == 0) own.instance = process.instance;
 }
 

@@ -1,0 +1,100 @@
+// Separates the calls that have one name, but go to different servers or use different methods. A name changes only
+// if the recording needs the distinction.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "import/cleaning/calls.h"
+#include "import/reading/names.h"
+#include "text/ascii.h"
+#include "text/words.h"
+
+namespace orrery::tracing::cleaning {
+
+namespace {
+
+// More addresses with one name are probably instances, shards or users' machines.
+constexpr std::size_t kServersMax = 10;
+
+// The calls to each address, in the order of the first calls. A call without a port joins another call to its host.
+std::vector<std::vector<Index>> by_server(const Calls& calls, std::vector<Index> members) {
+  sort_indices(members, [&](Index a, Index b) { return calls[a].at_caller.start < calls[b].at_caller.start; });
+  FlatTable<std::uint16_t> ports;
+  for (const Index i : members)
+    if (const ServerAddress& server = calls[i].view.server; server.port != 0 && !ports.contains(server.host))
+      ports.set(server.host, server.port);
+  Groups groups;
+  for (const Index i : members) {
+    const ServerAddress& server = calls[i].view.server;
+    groups.add(
+        key_of({server.host, server.port == 0 && ports.contains(server.host) ? *ports.find(server.host) : server.port}),
+        i);
+  }
+  return groups.all();
+}
+
+// The filter of personal data has run, so a host's name is added only if all its words are harmless.
+bool is_harmless(std::string_view host, const Vocabulary& vocabulary) {
+  return !host.empty() && std::ranges::all_of(vocabulary.parts_of(host), [](const NamePart& part) {
+    return part.kind <= WordKind::ordinary || part.kind == WordKind::number;
+  });
+}
+
+void name_servers(const std::vector<std::vector<Index>>& servers, Calls& calls, const Vocabulary& vocabulary,
+                  TextTable& texts) {
+  const auto host_of = [&](const std::vector<Index>& members) { return calls[members.front()].view.server.name; };
+  for (std::size_t position = 0; position < servers.size(); ++position) {
+    const TextId host = host_of(servers[position]);
+    const std::string& shared = texts[calls[servers[position].front()].service];
+    const bool names_host = std::ranges::count(servers, host, host_of) == 1 && is_harmless(texts[host], vocabulary);
+    const TextId name = texts.add(names_host ? fmt::format("{} at {}", shared, texts[host])
+                                             : fmt::format("{} ({})", shared, position + 1));
+    for (const Index i : servers[position]) {
+      calls[i].service = name;
+      calls[i].guesses.add(Mess::split_addresses);
+    }
+  }
+}
+
+bool has_word(std::string_view text, std::string_view word) {
+  return std::ranges::any_of(words(text),
+                             [&](std::string_view one) { return ascii::lower(one) == ascii::lower(word); });
+}
+
+}  // namespace
+
+void separate_addresses(Calls& calls, const Vocabulary& vocabulary, TextTable& texts) {
+  Counts traced;
+  for (const Call& call : calls)
+    if (call.callee != Callee::unseen) traced.add(call.service);
+  Groups namesakes;
+  for (Index i = 0; i < calls.size(); ++i) {
+    const Call& call = calls[i];
+    const bool is_candidate = call.kind == PeerKind::database || texts[call.service].starts_with(kNamelessPeer);
+    // The filter of personal data has already compared the hosts whose names it has replaced.
+    const bool is_replaced_host =
+        call.view.server.name != 0 && call.view.server.name == call.view.peer && call.service != call.view.peer;
+    if (is_candidate && !is_replaced_host && traced[call.service] == 0 && call.view.server.host != 0)
+      namesakes.add(call.service, i);
+  }
+  for (const std::vector<Index>& members : namesakes.all()) {
+    const std::vector<std::vector<Index>> servers = by_server(calls, members);
+    if (servers.size() > kServersMax)
+      for (const Index i : members) calls[i].guesses.add(Mess::merged_addresses);
+    else if (servers.size() > 1)
+      name_servers(servers, calls, vocabulary, texts);
+  }
+}
+
+void separate_methods(Calls& calls, TextTable& texts) {
+  const auto has_method = [](const Call& call) { return call.method != 0 && call.kind == PeerKind::service; };
+  Counts pairs, methods;
+  for (const Call& call : calls)
+    if (has_method(call) && pairs.add(key_of({call.operation_key(), call.method})) == 1)
+      methods.add(call.operation_key());
+  for (Call& call : calls)
+    if (has_method(call) && methods[call.operation_key()] > 1 && !has_word(texts[call.operation], texts[call.method]))
+      call.operation = texts.add(safe_name(texts[call.method] + " " + texts[call.operation]));
+}
+
+}  // namespace orrery::tracing::cleaning
