@@ -47,7 +47,7 @@ std::string figure_text(MetricUnit unit, std::optional<double> figure) {
 Caption caption_of(const Metric& metric) {
   if (!metric.caption.text.empty()) return metric.caption;
   const bool is_count = metric.form == MetricForm::figure && metric.unit == MetricUnit::count;
-  return {{}, is_count ? Aggregation::total : Aggregation::trailing};
+  return {{}, is_count ? Aggregation::total : Aggregation::trailing, metric.caption.better};
 }
 
 std::string caption_text(const Metric& metric, std::string_view statistic, std::string_view scope, bool is_one) {

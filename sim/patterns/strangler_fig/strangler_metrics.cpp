@@ -63,7 +63,7 @@ constexpr Metric kOfFacades[] = {
              "the other",
      .counts = {kHalfWritten},
      .summary = "figure",
-     .caption = {"write~[ by ] reached only one system", Aggregation::total, Better::zero},
+     .caption = {"write~[ by ] applied to only one system", Aggregation::total, Better::zero},
      .is_safety = true},
 };
 

@@ -8,70 +8,73 @@ namespace orrery {
 
 namespace {
 
-constexpr Metric data_metric(std::string_view name, std::string_view help, std::string_view caption = {},
+constexpr Metric data_metric(std::string_view name, Better better, std::string_view help, std::string_view caption = {},
                              std::string_view finding = {}) {
   return {.name = name,
           .unit = MetricUnit::count,
           .help = help,
           .is_final = true,
-          .caption = {caption},
+          .caption = {caption, Aggregation::total, better},
           .finding = finding};
 }
 
 constexpr Metric kOfData[] = {
-    data_metric("data_acknowledged",
+    data_metric("data_acknowledged", Better::neither,
                 "Acknowledged writes and messages that a store is to hold, or a consumer to process"),
-    data_metric("data_kept",
+    data_metric("data_kept", Better::higher,
                 "Acknowledged writes that a store holds or has replaced by a later write, or that a consumer has "
                 "processed"),
-    data_metric("data_pending",
+    data_metric("data_pending", Better::lower,
                 "Acknowledged writes that can still arrive when the run ends: in flight, in a backlog, in a background "
                 "step, or on the disk of a node that is down",
                 "write~ not yet processed[ by ]", "{group} ended the run {amount} write{s} behind"),
-    data_metric("data_set_aside",
+    data_metric("data_set_aside", Better::lower,
                 "Acknowledged writes that were dead-lettered or parked, or published before the consumer group first "
                 "subscribed",
                 "event~ set aside[ by ]", "{group} set {amount} event{s} aside unprocessed"),
-    data_metric("data_lost",
+    data_metric("data_lost", Better::zero,
                 "Acknowledged writes that a store no longer holds, that can no longer reach a consumer, or that died "
                 "in a background step. For a consumer it includes committed writes whose client saw no success",
                 "write~ lost[ by ]", "{group} lost {amount} write{s}"),
-    data_metric("data_duplicated",
+    data_metric("data_duplicated", Better::zero,
                 "Times that a consumer processed an event again, a service repeated a side effect, or a store applied "
                 "a retry again",
                 "write~ processed again[ by ]", "{group} processed {amount} write{s} again"),
-    data_metric("data_unknown",
+    data_metric("data_unknown", Better::neither,
                 "Acknowledged writes whose outcome Orrery cannot tell, such as those of a program node"),
-    data_metric("data_differing", "Keys whose final value in a copy or view differs from that of its source",
+    data_metric("data_differing", Better::zero,
+                "Keys whose final value in a copy or view differs from that of its source",
                 "key~ left with a wrong value[ in ]", "{group} ended with a wrong value for {amount} key{s}"),
-    data_metric("data_ignored",
+    data_metric("data_ignored", Better::zero,
                 "Writes and messages that never arrived, because a handler ignored the failure or refusal of its call, "
                 "or did not wait for it",
                 "write~[ to ] failed and ignored", "{amount} write{s} to {group} got lost in ignored failures"),
-    data_metric("data_refused", "Processed events for which a consumer's calls ended with a refusal"),
-    data_metric("data_unacknowledged",
+    data_metric("data_refused", Better::neither, "Processed events for which a consumer's calls ended with a refusal"),
+    data_metric("data_unacknowledged", Better::neither,
                 "Writes that a store applied or a consumer processed, although their sender saw no success. "
                 "A leaderless store counts only those that reached their consistency level"),
-    data_metric("data_half_done",
+    data_metric("data_half_done", Better::zero,
                 "Requests and events whose handler did not succeed and left only some of its effects, such as a "
                 "message without its write. Handlers with an undo count in sagas_broken instead",
                 "operation~[ of ] left half done", "{group} left {amount} operation{s} half done"),
-    data_metric("data_multiplied",
+    data_metric("data_multiplied", Better::zero,
                 "Times that an event had the same effect in a store or service again, through another subscription",
                 "effect~[ in ] repeated by another subscription",
                 "{group} repeated {amount} effect{s} for another subscription"),
-    data_metric("data_circulating",
+    data_metric("data_circulating", Better::zero,
                 "Writes that never come to rest, because a consumer keeps getting them back as new events",
                 "write~ circulating endlessly[ through ]", "{amount} write{s} circulated endlessly through {group}"),
-    data_metric("background_steps_held_up",
+    data_metric("background_steps_held_up", Better::lower,
                 "Background steps (wait: false) that still run at the end of a run with a fault, and have taken more "
                 "than four times their usual time",
                 "background step~[ of ] held up", "{group} fell {amount} background step{s} behind"),
-    data_metric("sagas_done", "Sagas (handlers that compensate) that succeeded with all their steps in effect"),
-    data_metric("sagas_undone", "Sagas that did not succeed and left none of their steps in effect"),
-    data_metric("sagas_broken", "Sagas that ended neither done nor undone", "saga~[ of ] left half done",
+    data_metric("sagas_done", Better::higher,
+                "Sagas (handlers that compensate) that succeeded with all their steps in effect"),
+    data_metric("sagas_undone", Better::neither, "Sagas that did not succeed and left none of their steps in effect"),
+    data_metric("sagas_broken", Better::zero, "Sagas that ended neither done nor undone", "saga~[ of ] left half done",
                 "{group} left {amount} saga{s} half done"),
-    data_metric("sagas_overwritten", "Sagas that succeeded, and whose write ends erased by the undo of another saga",
+    data_metric("sagas_overwritten", Better::zero,
+                "Sagas that succeeded, and whose write ends erased by the undo of another saga",
                 "saga~[ of ] overwritten by another's undo", "{group} erased {amount} saga{s} by undoing another"),
 };
 

@@ -15,11 +15,13 @@ constexpr Metric kOfLinks[] = {
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Time that a message loses to other traffic on a link, without its own transmission time and the "
-             "latency. Without `of`, that of the link where the statistic is highest"},
+             "latency. Without `of`, that of the link where the statistic is highest",
+     .caption = {.better = Better::lower}},
     {.name = "link_drops",
      .unit = MetricUnit::count,
      .help = "Number of datagrams that are dropped because a link's buffer is full. Losses that a fault or condition "
-             "injects are not counted. Without `of`, the sum over all links"},
+             "injects are not counted. Without `of`, the sum over all links",
+     .caption = {.better = Better::lower}},
 };
 
 }  // namespace

@@ -26,7 +26,8 @@ constexpr Metric kOfLoad[] = {
      .help = "Mean number of requests that wait for a worker, over all instances. A kind without workers counts the "
              "requests in progress, and a consumer the events that it has not finished, from the time that they are "
              "written",
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {.better = Better::lower}},
     {.name = "max_queue_length",
      .unit = MetricUnit::count,
      .help = "Largest length of the queue that mean_queue_length describes",
@@ -38,17 +39,19 @@ constexpr Metric kOfLoad[] = {
      .unit = MetricUnit::rate,
      .help = "Rate at which the queue is still growing at the end of the window. It is 0 unless the queue has grown "
              "steadily, and by more than chance explains, over the last half or the last eighth of the window",
-     .caption = {"growth of the queue[ of ]", Aggregation::level},
+     .caption = {"growth of the queue[ of ]", Aggregation::level, Better::lower},
      .finding = "the queue of {group} kept growing, by {amount} at the end"},
     {.name = "server_latency",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Time from the arrival of a request at a server to its response, including queueing and the server's own "
              "calls. Errors, rejections and redirects are not counted",
-     .summary = "p50 p99"},
+     .summary = "p50 p99",
+     .caption = {.better = Better::lower}},
     {.name = "abandoned_work",
      .unit = MetricUnit::count,
-     .help = "Number of requests that a server completed after their caller had stopped waiting"},
+     .help = "Number of requests that a server completed after their caller had stopped waiting",
+     .caption = {.better = Better::lower}},
 };
 
 }  // namespace

@@ -18,7 +18,8 @@ constexpr Metric kOfRecovery[] = {
          "more. For a permanent fault, timing begins when the fault starts. The value is 'never' if the rate is below "
          "95% in the final second. It is undefined if there is no fault or less than a second remains to measure",
      .summary = "figure",
-     .by_phase = "figure"},
+     .by_phase = "figure",
+     .caption = {.better = Better::lower}},
 };
 
 }  // namespace

@@ -88,7 +88,7 @@ constexpr Metric kOfCalls[] = {
      .unit = MetricUnit::count,
      .help = "Number of calls served from the caller's cache without sending a request",
      .counts = {kCacheHit},
-     .caption = {"call~[ from ] served from the cache"}},
+     .caption = {"call~[ from ] served from the cache", Aggregation::total, Better::higher}},
     {.name = "ejections",
      .unit = MetricUnit::count,
      .help = "Number of times that a caller temporarily removed a failing host from load balancing (outlier "
@@ -183,7 +183,7 @@ constexpr Metric kOfQueues[] = {
      .unit = MetricUnit::count,
      .help = "Number of requests that had to queue at a service because all its workers were busy, excluding requests "
              "rejected on arrival",
-     .caption = {"request~ had to queue", Aggregation::total, Better::lower}},
+     .caption = {"request~ queued", Aggregation::total, Better::lower}},
 };
 
 class CallsMeasure final : public EventMeasure {

@@ -18,18 +18,18 @@ constexpr Metric kOfCaches[] = {
      .unit = MetricUnit::count,
      .help = "Number of reads that a shared cache served from memory",
      .counts = {kEntryFound},
-     .caption = {"cache hit~"}},
+     .caption = {"cache hit~", Aggregation::total, Better::higher}},
     {.name = "misses",
      .unit = MetricUnit::count,
      .help = "Number of reads for which a shared cache had no fresh entry",
      .counts = {kEntryMissing},
-     .caption = {"read~ missed the cache"}},
+     .caption = {"read~ missed the cache", Aggregation::total, Better::lower}},
     {.name = "hit_rate",
      .unit = MetricUnit::percent,
      .help = "Percentage of the reads that a shared cache served from memory; undefined without reads",
      .summary = "figure",
      .by_phase = "figure",
-     .caption = {"of reads hit the cache", Aggregation::trailing}},
+     .caption = {"of reads hit the cache", Aggregation::trailing, Better::higher}},
 };
 
 class CacheMeasure final : public EventMeasure {
