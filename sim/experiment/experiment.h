@@ -61,6 +61,8 @@ struct TimeSeries {
 struct Dimension {
   std::string path, name;           // "system.server.count", "count"
   std::vector<std::string> values;  // of that path
+  bool is_named = false;            // the user has chosen the name
+  std::string unit = {};            // the user's unit for the axis; may be empty
 };
 
 // A figure that was published, for one level.

@@ -40,7 +40,7 @@ TEST_CASE("a batch answers in the terminal, and each of its runs can be run agai
   const Outcome answered = elections(results, {"--seeds", "1..8"});
   INFO(answered.err);
   CHECK(answered.exit_code == 0);
-  CHECK_THAT(folded(answered.out), Catch::Contains("longer with 150ms..300ms than with 75ms..150ms"));
+  CHECK_THAT(folded(answered.out), Catch::Contains("shorter with election_timeout 75ms..150ms than with 150ms..300ms"));
   for (const char* name : {"report.html", "figure-1.svg", "figure-2.svg", "summary.csv"})
     CHECK(std::filesystem::file_size(results + "/" + name) > 0);
 

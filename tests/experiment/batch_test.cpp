@@ -168,7 +168,8 @@ TEST_CASE("levels are compared seed by seed, and a difference is told from chanc
   REQUIRE(longer.difference.has_value());
   CHECK(longer.comparisons.front().differs());
   CHECK(longer.difference->value == Approx(longer.mean.value - summary.figures[0][0].mean.value));
-  CHECK_THAT(answer_text(experiment, summary, 0), Catch::Contains("longer with 150ms..300ms than with 75ms..150ms"));
+  CHECK_THAT(answer_text(experiment, summary, 0),
+             Catch::Contains("shorter with election_timeout 75ms..150ms than with 150ms..300ms"));
 }
 
 TEST_CASE("a run that takes too long or too much memory is recorded with its seed, and the others go on", "[slow]") {

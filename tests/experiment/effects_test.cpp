@@ -30,7 +30,10 @@ std::string headline_of_values(const std::string& values, const std::vector<doub
 
 TEST_CASE("the headline says how the gap between designs changes with the load") {
   CHECK(study_of_curves({{10, 20, 100}, {8, 10, 20}}).headline() ==
-        "The cost is lower with “b” than with “a” at every rate: the gap grows from 20% at 100/s to 80% at 300/s.");
+        "The cost depends most on rate (on average 80% lower with 100/s than with 300/s), and is lower with “b” than "
+        "with “a” at every rate: the gap grows from 20% at 100/s to 80% at 300/s.");
+  CHECK(study_of_curves({{10, 11}, {2, 2.2}}).headline() ==
+        "The cost is lower with “b” than with “a” at every rate: the gap stays at 80%.");
   CHECK_THAT(study_of_curves({{2, 10, 80}, {10, 20, 100}}).headline(),
              Catch::Contains("lower with “a”") && Catch::Contains("shrinks from 80% at 100/s to 20% at 300/s"));
   CHECK_THAT(study_of_curves({{10, 20, 100}, {8, 4, 70}}).headline(),
@@ -38,7 +41,7 @@ TEST_CASE("the headline says how the gap between designs changes with the load")
   const SyntheticStudy three = study_of_curves({{10, 20, 100}, {8, 10, 20}, {6, 7, 12}});
   CHECK_THAT(measure_conclusion(three.plan, three.summary(), 0).text(),
              Catch::Contains("lower with “c” than with “a”") && Catch::Contains("lead over “b” grows from 25%"));
-  CHECK_THAT(study_of_curves({{10, 20, 100}, {10, 20, 100}}).headline(), Catch::Contains("No effect of variant"));
+  CHECK_THAT(study_of_curves({{10, 20, 100}, {10, 20, 100}}).headline(), Catch::Contains("shows no effect of variant"));
 }
 
 TEST_CASE("a constant ratio is no interaction") {
@@ -48,9 +51,9 @@ TEST_CASE("a constant ratio is no interaction") {
 }
 
 TEST_CASE("the headline says where designs cross") {
-  CHECK(study_of_curves({{10, 20, 40}, {5, 16, 50}}).headline() ==
-        "The cost is 50% lower with “b” than with “a” at rate 100/s, but 25% higher at 300/s; the two cross near 250/s "
-        "(between 200/s and 300/s).");
+  CHECK_THAT(study_of_curves({{10, 20, 40}, {5, 16, 50}}).headline(),
+             Catch::EndsWith("is 50% lower with “b” than with “a” at rate 100/s, but 25% higher at 300/s; the two "
+                             "cross near 250/s (between 200/s and 300/s)."));
   CHECK_THAT(study_of_curves({{10, 20, 40}, {5, 16, 50}, {3, 18, 90}}).headline(),
              Catch::Contains("lowest with “c” at rate 100/s, with “b” at 200/s and with “a” at 300/s"));
   CHECK_THAT(study_of_curves({{10, 20, 40}, {5, 16, INFINITY}}).headline(),
@@ -65,6 +68,30 @@ TEST_CASE("the headline of one factor names an optimum, a trend or a winner") {
   CHECK_THAT(headline_of_values("1,2,3,4", {50, 14, 11, 10}),
              Catch::Contains("falls by 80%") && Catch::Contains("90% of the change occurs between 1 and 2"));
   CHECK_THAT(headline_of_values("v1,v2,v3", {20, 10, 40}), Catch::Contains("lowest with pool v2"));
+}
+
+TEST_CASE("a negligible gap is neither a lead nor a reversal, but the data files keep it") {
+  const SyntheticStudy study = study_of_curves({{10, 20}, {9.99, 20.02}});
+  CHECK_THAT(study.headline(), Catch::EndsWith("and is practically the same for all values of variant."));
+  CHECK(term_table(study.plan, study.summary(), 0).at(2).back() == kNegligibleText);
+  nlohmann::ordered_json tables;
+  add_effect_rows(tables, study.plan, study.summary());
+  CHECK(tables["reversals"].size() == 1);
+}
+
+TEST_CASE("a percentage is negligible only beside its distance to 0% and to 100%") {
+  CHECK(are_practically_equal(0.65331, 0.65531, true));
+  CHECK_FALSE(are_practically_equal(0.999, 0.9999, true));
+  CHECK(are_practically_equal(0.999, 0.9999, false));
+  CHECK_FALSE(are_practically_equal(0, 1e-9, false));
+}
+
+TEST_CASE("without a good direction, no design leads and the levels keep their order") {
+  SyntheticStudy study = study_of_curves({{10, 11}, {2, 2.2}, {5, 5.5}});
+  study.plan.measures[0].text = "instances";
+  CHECK_THAT(study.headline(), Catch::Contains("depends most on variant") && Catch::Contains("it ranges from 2"));
+  CHECK(best_levels(study.plan.measures[0], study.summary().figures[0]) == std::vector<std::size_t>{0, 1, 2, 3, 4, 5});
+  CHECK(ranking_title(study.plan, 3) == "The first 3 of 6 levels");
 }
 
 TEST_CASE("a small main effect is found among thousands of pairs, and effects are ranked by size") {
@@ -129,11 +156,12 @@ TEST_CASE("a design is called lowest only where its mean is the lowest (sampled)
                                  return mean + 0.4 * random.uniform();
                                });
     const std::string headline = study.headline();
-    if (!headline.starts_with("The cost is lowest")) continue;
+    const std::size_t begin = headline.find("is lowest");
+    if (begin == std::string::npos) continue;
     CAPTURE(seed, headline);
     std::ptrdiff_t design = 0;
     // Each digit is a load, and belongs to the design that was named before it.
-    for (std::size_t at = 0; at < std::min(headline.size(), headline.find(';')); ++at) {
+    for (std::size_t at = begin; at < std::min(headline.size(), headline.find(';')); ++at) {
       if (headline.substr(at + 1).starts_with("”")) design = headline[at] - 'a';
       if (headline[at] < '0' || headline[at] > '3') continue;
       const auto rows = std::span(study.grid.rows).subspan(3 * static_cast<std::size_t>(headline[at] - '0'), 3);

@@ -1,4 +1,4 @@
-// Measures the rates of false findings that docs/study/batches.md quotes.
+// Measures the rates of false findings that README.md quotes.
 #include <array>
 
 #include <fmt/format.h>
@@ -58,6 +58,11 @@ bool has_detected_term(const FactorEffects& effects, bool is_interaction) {
   });
 }
 
+// A negligible finding counts too, because the data files have it.
+bool is_found(const FactorEffects& effects, std::size_t factor) {
+  return effects.matters(factor) || effects.is_negligible(factor);
+}
+
 bool has_reversal(const FactorEffects& effects) {
   return std::ranges::any_of(effects.factors, [&](std::size_t factor) { return effects.reverses(factor); });
 }
@@ -70,15 +75,15 @@ TEST_CASE("false findings about factors are rare under any noise (swept)", "[slo
   for (const NoiseModel& noise : kNoiseModels) {
     RandomStream random(1, "test", noise.name);
     double main = 0, interaction = 0, reversal = 0, any = 0, beside_load = 0, beside_effect = 0;
-    const auto count = [&](double& percent, bool is_found) { percent += is_found ? 100.0 / studies : 0; };
+    const auto count = [&](double& percent, bool is_hit) { percent += is_hit ? 100.0 / studies : 0; };
     for (int study = 0; study < studies; ++study) {
       const FactorEffects effects = effects_of_noise(random, noise, RealEffect::none);
       count(main, has_detected_term(effects, false));
       count(interaction, has_detected_term(effects, true));
       count(reversal, has_reversal(effects));
-      count(any, std::ranges::any_of(effects.factors, [&](std::size_t factor) { return effects.matters(factor); }));
+      count(any, std::ranges::any_of(effects.factors, [&](std::size_t factor) { return is_found(effects, factor); }));
       count(beside_effect, has_reversal(effects_of_noise(random, noise, RealEffect::design)));
-      count(beside_load, effects_of_noise(random, noise, RealEffect::load).matters(1));
+      count(beside_load, is_found(effects_of_noise(random, noise, RealEffect::load), 1));
     }
     fmt::print(
         "{}: main effect {:.1f}%, interaction {:.1f}%, reversal {:.1f}%, any {:.1f}%, design beside the load {:.1f}%, "

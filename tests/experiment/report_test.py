@@ -53,16 +53,16 @@ class Conclusions(ReportTest):
         answer = self.answer("--vary", "system.user.arrivals.rate=40/s,0.3/s", seeds="1..20")
         missing = self.column("runs.csv", "mean latency of user").count("")
         self.assertTrue(10 <= missing < 20)
-        self.assertIn("has no value are significantly more frequent with 0.3/s", answer)
+        self.assertIn("has no value are significantly more frequent with rate 0.3/s", answer)
         self.assertIn(f"{missing} of 20 runs with 0.3/s", answer)
         self.assertEqual(self.column("summary.csv", "missing"), ["0", str(missing)])
 
     def test_a_difference_of_percentages_is_in_points(self):
         answer = self.answer("--vary", f"{TIMEOUT}=20ms,5ms", "--measure", "success_rate of user", seeds="1..6")
         first, second = map(float, self.column("summary.csv", "mean"))
-        found = re.search(r"([\d.]+) percentage points lower .* relative change of -(\d+)%", answer)
+        found = re.search(r"([\d.]+) percentage points higher with timeout 20ms .* relative change of \+(\d+)%", answer)
         self.assertAlmostEqual(float(found[1]), 100 * (first - second), delta=0.5)
-        self.assertAlmostEqual(float(found[2]), 100 * (1 - second / first), delta=0.51)
+        self.assertAlmostEqual(float(found[2]), 100 * (first / second - 1), delta=0.51)
 
     def test_levels_are_compared_with_each_other(self):
         answer = self.answer("--set", "system.user.arrivals.rate=8/s", "--vary",

@@ -26,7 +26,7 @@ struct SyntheticStudy {
     factors.reserve(varied.size());
     for (const std::string& text : varied) factors.push_back(experiment::read_factor(text).value());
     ORRERY_CHECK(experiment::add_levels(plan, factors).has_value(), "valid factors");
-    plan.measures.push_back({"cost", MetricUnit::ratio, false, "cost"});
+    plan.measures.push_back({"attempts_per_call", MetricUnit::ratio, false, "cost"});
     for (const auto& factor : plan.factors) grid.sizes.push_back(factor.values.size());
     for (std::size_t level = 0; level < plan.levels.size(); ++level) {
       std::vector<std::size_t> values(factors.size());

@@ -121,7 +121,7 @@ TEST_CASE("a varied setting: a click shows that run, Escape keeps the results, a
   one.vary("75ms..150ms, 300ms..600ms", 6);
   one.finish();
   const QString answer = one.answer();
-  CHECK(answer.contains("longer with election timeout 300 ms to 600 ms than with election timeout 75 ms to 150 ms"));
+  CHECK(answer.contains("shorter with election timeout 75 ms to 150 ms than with election timeout 300 ms to 600 ms"));
   const auto runs = one.page().batch().results().runs[0][1];
   REQUIRE(runs.size() == 6);
   const auto longest =

@@ -10,6 +10,7 @@
 #include "commands/explain/screen.h"
 #include "experiment/analysis/capacity.h"
 #include "experiment/analysis/effect_tables.h"
+#include "experiment/analysis/wording/phrases.h"
 #include "experiment/report/report.h"
 #include "input/input_report.h"
 #include "run/text_table.h"
@@ -100,9 +101,13 @@ std::string files_text(const Experiment& experiment, const Summary& summary, con
   return text + fmt::format("Report       {}\n", (folder / experiment::kReportFile).string());
 }
 
-std::string violations_paragraph(const experiment::BatchHarms& harms, const Paint& paint) {
-  const std::string text = wrapped(harms.violations_text(), page().width, "");
+std::string failure_paragraph(const std::string& sentences, const Paint& paint) {
+  const std::string text = wrapped(sentences, page().width, "");
   return text.empty() ? "" : paint.verdict(Verdict::failed, text.substr(0, text.size() - 1)) + "\n";
+}
+
+std::string violations_paragraph(const experiment::BatchHarms& harms, const Paint& paint) {
+  return failure_paragraph(harms.violations_text(), paint);
 }
 
 std::string finding_lines(const experiment::BatchHarms& harms, const Paint& paint) {
@@ -115,14 +120,16 @@ class BatchScreen {
   BatchScreen(const Experiment& experiment, const Summary& summary, const Paint& paint)
       : experiment_(experiment), summary_(summary), paint_(paint) {
     // The levels of a search were not chosen to be compared.
-    for (std::size_t i = 0; i < experiment.scalar_measures() && experiment.find.empty(); ++i)
-      conclusions_.push_back(experiment::measure_conclusion(experiment, summary, i));
+    if (!experiment.find.empty()) return;
+    for (const std::size_t measure : experiment::concluded_measures(experiment, summary))
+      conclusions_.push_back(experiment::measure_conclusion(experiment, summary, measure));
   }
 
   std::string text(const std::filesystem::path& folder, bool is_short) {
     constexpr std::size_t kRowsForTables = 11, kFailedRunsShown = 3;
     screen_.put({kFiles, 0}, files_text(experiment_, summary_, folder));
     screen_.put({kRuns, 0}, runs_text(experiment_, summary_, folder, 0));
+    screen_.put({kMissedValues, 0}, failure_paragraph(experiment::missed_values_text(experiment_, summary_), paint_));
     screen_.put({kViolations, 0}, violations_paragraph(summary_.harms, paint_));
     screen_.put({kFindings, 0}, finding_lines(summary_.harms, paint_));
     put_main_result();
@@ -141,6 +148,7 @@ class BatchScreen {
  private:
   // Each measure has its own tables, in the order of MeasureTable.
   enum Section : std::uint8_t {
+    kMissedValues,
     kViolations,
     kTarget,
     kConclusions,
@@ -161,6 +169,9 @@ class BatchScreen {
   static std::string paragraph(const std::string& text) { return text.empty() ? "" : wrapped(text, page().width, ""); }
   static Screen::Key key(std::size_t measure, MeasureTable table) {
     return {kMeasures, measure * kMeasureTables + table};
+  }
+  std::string title(std::size_t measure) const {
+    return experiment::wording::measure_title(experiment_.measures[measure]);
   }
   bool is_narrow(const std::string& text) const {
     return std::ranges::all_of(parts_between(text, "\n"),
@@ -187,9 +198,6 @@ class BatchScreen {
     put(kTarget, experiment::target_text(experiment_, summary_), 6);
     if (!conclusions_.empty()) put(kConclusions, conclusions_.front().brief(), 8);
     put(kCaveats, experiment::caveats_text(experiment_, summary_), 5);
-    const auto published = experiment::compare(experiment_, summary_);
-    if (const auto missed = std::ranges::count(published, false, &experiment::Compared::holds); missed > 0)
-      put(kPublished, fmt::format("{} of {} published values are missed", missed, published.size()), 1);
   }
 
   void offer_conclusions(std::size_t spare) {
@@ -227,6 +235,7 @@ class BatchScreen {
     const Screen before = screen_;
     for (std::size_t i = 0; i < experiment_.scalar_measures(); ++i) {
       experiment::TextTable table = experiment::level_table(experiment_, summary_, i, false);
+      if (table.empty()) continue;
       if (is_compact) drop_intervals(table);
       for (const char* name : {"p90", "median", "95% interval"}) {
         if (is_narrow(terminal_table(table))) break;
@@ -234,7 +243,7 @@ class BatchScreen {
         for (std::vector<std::string>& row : table) row.erase(row.begin() + column);
         is_complete_ = false;
       }
-      if (offer_table(key(i, kLevels), experiment_.measures[i].name, table)) continue;
+      if (offer_table(key(i, kLevels), title(i), table)) continue;
       screen_ = before;
       return false;
     }
@@ -243,7 +252,7 @@ class BatchScreen {
 
   bool offer_gaps(std::size_t measure) {
     const experiment::TextTable table = experiment::gap_table(experiment_, summary_, measure);
-    return !table.empty() && offer_table(key(measure, kGaps), experiment_.measures[measure].name, table);
+    return !table.empty() && offer_table(key(measure, kGaps), title(measure), table);
   }
 
   void offer_ranking() {

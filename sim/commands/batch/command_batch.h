@@ -53,7 +53,8 @@ inline void add_batch_question(Command& command, BatchOptions& options) {
   command
       .option("--vary", "PATH=VALUE,...", options.vary,
               "Values to compare, such as system.server.count=3,5,7, system.server.count=3..9 or "
-              "'system.server.count=3 to 9 by 2'; repeat it for all combinations (default: the scenario's variants)")
+              "'system.server.count=3 to 9 by 2'; repeat it for all combinations (default: the scenario's variants). "
+              "'PATH as NAME (UNIT)=VALUE,...' labels the factor in text and charts")
       .completes(setting_candidates);
   // The plan remarks on a single seed, because an experiment file can have one too.
   add_any_seeds(command, options.seeds,

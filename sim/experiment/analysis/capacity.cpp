@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "experiment/analysis/wording/phrases.h"
+#include "experiment/planning/factor_label.h"
 #include "experiment/planning/levels.h"
 #include "experiment/planning/values.h"
 #include "run/bottleneck.h"
@@ -54,7 +55,9 @@ void locate_limit(TargetLimit& limit, const Experiment& experiment, const Summar
 
 std::string limit_text(const Experiment& experiment, const Summary& summary, const TargetLimit& limit) {
   const Dimension& factor = experiment.factors[limit.factor];
-  const auto value = [&](std::size_t level) { return factor.values[coordinate_of(experiment, level, limit.factor)]; };
+  const auto value = [&](std::size_t level) {
+    return value_with_unit(factor, coordinate_of(experiment, level, limit.factor));
+  };
   const std::string least = value(limit.levels.front()), most = value(limit.levels.back());
   if (limit.result == TargetLimit::Result::start_missed)
     return fmt::format("The {} {} misses it, but some other values meet it; see the table.", factor.name,
@@ -102,7 +105,8 @@ std::string compared_limits_text(const Experiment& experiment, const std::vector
   std::vector<std::string> parts;
   for (const TargetLimit& limit : limits) {
     if (!limit.last_met || limit.is_largest != limits.front().is_largest) return {};
-    parts.push_back(factor.values[coordinate_of(experiment, *limit.last_met, limit.factor)] + " with " + limit.others);
+    parts.push_back(value_with_unit(factor, coordinate_of(experiment, *limit.last_met, limit.factor)) + " with " +
+                    limit.others);
   }
   return fmt::format("The {} {} that meets the target is {}. ", limits.front().is_largest ? "largest" : "smallest",
                      factor.name, wording::listed(parts));
@@ -119,6 +123,7 @@ std::string met_levels_text(const Experiment& experiment, const Summary& summary
   for (const std::size_t level : met) names += (names.empty() ? "" : "; ") + experiment.levels[level].label();
   if (names.size() <= kMaxLength) return fmt::format("{}: {}. ", count, names);
   const Measure& measure = experiment.measures.front();
+  if (factorial::better_sign(measure) == 0) return count + "; target.csv lists them. ";
   return fmt::format("{}; among them, the {} is {} with {} ({}). target.csv lists them all. ", count,
                      wording::singular_name(measure), wording::Phrases::superlative(factorial::better_sign(measure)),
                      experiment.levels[met.front()].label(),

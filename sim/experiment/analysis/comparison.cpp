@@ -57,6 +57,25 @@ bool is_same_value(double a, double b) {
   return a == b || std::fabs(a - b) <= 1e-12 * std::min(std::fabs(a), std::fabs(b));
 }
 
+double reference_size(double value, bool is_percentage) {
+  return is_percentage ? std::min(std::fabs(value), std::fabs(1 - value)) : std::fabs(value);
+}
+
+bool are_practically_equal(double a, double b, bool is_percentage) {
+  const double size = std::min(reference_size(a, is_percentage), reference_size(b, is_percentage));
+  return is_same_value(a, b) || std::fabs(a - b) < kNegligibleShare * size;
+}
+
+LevelComparison LevelComparison::reversed(std::size_t level) const {
+  LevelComparison opposite = *this;
+  opposite.other = level;
+  if (!difference) return opposite;
+  opposite.other_mean = other_mean + difference->value;
+  opposite.difference = Estimate{-difference->value, std::nullopt};
+  if (const auto& interval = difference->interval) opposite.difference->interval = {-interval->high, -interval->low};
+  return opposite;
+}
+
 LevelComparison compare_levels(std::span<const Observation> level, std::span<const Observation> other, double alpha) {
   using Result = LevelComparison::Result;
   const PairedSample paired = pair_by_seed(level, other);

@@ -37,15 +37,26 @@ struct LevelComparison {
   double other_mean = 0;                    // over the same seeds
   double confidence = kConfidence;          // of the interval of the difference
   bool mean_differs = false, never_differs = false, missing_differs = false;
+  bool is_small = false;  // only the means can differ, and they are practically equal
 
   bool differs() const { return result == Result::significant || result == Result::constant; }
+  bool matters() const { return differs() && !is_small; }
+  // The same with the levels exchanged. `level` is the one that this comparison belongs to.
+  LevelComparison reversed(std::size_t level) const;
 };
 
 // Both samples are in the order of their seeds. `alpha` is this pair's share of the family-wise error rate; it is
-// divided among the tests that apply. The caller sets `other`.
+// divided among the tests that apply. The caller sets `other` and `is_small`.
 LevelComparison compare_levels(std::span<const Observation> level, std::span<const Observation> other, double alpha);
 
 // Equal apart from rounding errors.
 bool is_same_value(double a, double b);
+
+// Paired seeds can make any difference significant. Conclusions and tables call it negligible below this share.
+inline constexpr double kNegligibleShare = 0.01;
+// The size that a difference is compared with. Of a percentage, it is the distance to 0% or to 100%, whichever is less,
+// because a step from 99.9% to 99.99% removes nine of ten failures.
+double reference_size(double value, bool is_percentage);
+bool are_practically_equal(double a, double b, bool is_percentage);
 
 }  // namespace orrery::experiment

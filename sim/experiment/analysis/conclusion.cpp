@@ -1,6 +1,7 @@
 // The sentences that state the result of a batch.
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <span>
 #include <tuple>
 
@@ -50,7 +51,7 @@ class Conclusion {
       for (const std::string& sentence : study_) say(sentence);
     else if (levels_.size() == 1)
       describe_only_level();
-    else if (std::ranges::none_of(pairs_, [](const Pair& pair) { return pair.comparison->differs(); }))
+    else if (std::ranges::none_of(pairs_, [](const Pair& pair) { return pair.comparison->matters(); }))
       describe_no_difference();
     else if (levels_.size() == 2)
       describe_difference(pairs_.front());
@@ -79,14 +80,16 @@ class Conclusion {
     text_ = followed_by(text_, sentence);
   }
   std::string name(std::size_t level) const { return experiment_.levels[level].label(); }
+  std::string phrase(std::size_t level) const { return wording::level_phrase(experiment_, level); }
   template <class Test>
   std::size_t count_levels(const Test& test) const {
     return static_cast<std::size_t>(std::ranges::count_if(levels_, test));
   }
   std::size_t count_pairs(ComparisonResult result) const {
-    return static_cast<std::size_t>(
-        std::ranges::count(pairs_, result, [](Pair pair) { return pair.comparison->result; }));
+    return static_cast<std::size_t>(std::ranges::count_if(
+        pairs_, [&](Pair pair) { return pair.comparison->result == result && !is_negligible(pair); }));
   }
+  static bool is_negligible(Pair pair) { return pair.comparison->differs() && pair.comparison->is_small; }
   std::string_view direction(bool is_greater) const {
     if (measure_.unit == MetricUnit::duration) return is_greater ? "longer" : "shorter";
     return is_greater ? "higher" : "lower";
@@ -114,19 +117,38 @@ class Conclusion {
                       interval_text(measure_.unit, level.finite_mean)));
   }
 
+  std::string all_levels() const {
+    if (levels_.size() == 2) return fmt::format("{} and {}", phrase(0), name(1));
+    if (experiment_.factors.size() != 1 || phrase(0) == name(0)) return fmt::format("the {} levels", levels_.size());
+    return fmt::format("the {} values of {}", levels_.size(), wording::factor_name(experiment_.factors.front()));
+  }
+
+  void describe_negligible_difference() {
+    double largest = 0;
+    for (const Pair& pair : pairs_)
+      largest = std::max(largest, std::fabs(pair.comparison->difference.value_or(Estimate()).value));
+    say(fmt::format("The {} is practically the same for {}: about {}.", singular_name(measure_), all_levels(),
+                    mean_text(measure_.unit, levels_[experiment_.baseline].finite_mean.value)));
+    say(fmt::format("The {}difference, {}, is negligible.", levels_.size() > 2 ? "largest " : "",
+                    NumberFormat(measure_.unit, {largest, std::nullopt}).distance(largest)));
+  }
+
   void describe_no_difference() {
-    const std::string levels =
-        levels_.size() == 2 ? fmt::format("{} and {}", name(0), name(1)) : fmt::format("the {} levels", levels_.size());
+    const std::string levels = all_levels();
     std::size_t seeds = 0;
     for (const Pair& pair : pairs_) seeds = std::max(seeds, pair.comparison->seeds);
     const std::string basis = fmt::format("{} seed{}", seeds, seeds == 1 ? "" : "s");
     if (count_pairs(ComparisonResult::identical) == pairs_.size())
       return say(fmt::format("The {} is identical for {} at each of {}.", singular_name(measure_), levels, basis));
+    const bool has_negligible = std::ranges::any_of(pairs_, is_negligible);
+    if (has_negligible && std::ranges::all_of(pairs_, [](Pair pair) { return pair.comparison->is_small; }))
+      return describe_negligible_difference();
     if (count_pairs(ComparisonResult::too_few_runs) > 0)
       say(fmt::format("Too few runs to tell whether the {} differs between {} ({}); add seeds.",
                       singular_name(measure_), levels, basis));
     else
-      say(fmt::format("No difference in the {} was detected between {} ({}).", singular_name(measure_), levels, basis));
+      say(fmt::format("No {}difference in the {} was detected between {} ({}).", has_negligible ? "practical " : "",
+                      singular_name(measure_), levels, basis));
     if (levels_.size() > 2) describe_range();
     describe_remaining_doubt();
     describe_coverage();
@@ -152,22 +174,27 @@ class Conclusion {
       say(fmt::format("Observed: {} with {}, {} with {}.", value_of(0), name(0), value_of(1), name(1)));
   }
 
+  // The better level comes first.
   void describe_difference(const Pair& pair) {
-    const LevelComparison& comparison = *pair.comparison;
+    if (pair.comparison->difference.value_or(Estimate()).value * factorial::better_sign(measure_) >= 0)
+      return describe_against(pair.level, *pair.comparison);
+    describe_against(pair.comparison->other, pair.comparison->reversed(pair.level));
+  }
+
+  void describe_against(std::size_t level, const LevelComparison& comparison) {
     const std::size_t other = comparison.other;
     const auto frequency = [&](std::string_view what, std::size_t LevelFigures::* count) {
-      const bool is_more = share(levels_[pair.level], count) > share(levels_[other], count);
+      const bool is_more = share(levels_[level], count) > share(levels_[other], count);
       say(fmt::format("Runs in which the {} {} are significantly more frequent with {} than with {}.",
-                      singular_name(measure_), what, name(is_more ? pair.level : other),
-                      name(is_more ? other : pair.level)));
+                      singular_name(measure_), what, phrase(is_more ? level : other), name(is_more ? other : level)));
     };
     if (comparison.never_differs) frequency("is \"never\"", &LevelFigures::never);
     if (comparison.missing_differs) frequency("has no value", &LevelFigures::missing);
     if (!comparison.difference || !(comparison.mean_differs || comparison.result == ComparisonResult::constant)) {
-      for (const std::size_t level : {other, pair.level})
-        if (levels_[level].finite > 0)
-          say(fmt::format("With {} it is {} on average.", name(level),
-                          estimate_text(measure_.unit, levels_[level].finite_mean)));
+      for (const std::size_t one : {std::min(level, other), std::max(level, other)})
+        if (levels_[one].finite > 0)
+          say(fmt::format("With {} it is {} on average.", name(one),
+                          estimate_text(measure_.unit, levels_[one].finite_mean)));
       return;
     }
     const Estimate& difference = *comparison.difference;
@@ -179,25 +206,29 @@ class Conclusion {
     if (const std::string change = relative_change(difference.value, comparison.other_mean); !change.empty())
       details += ", " + change;
     say(fmt::format("The {} is {} {} with {} than with {}{}.", singular_name(measure_),
-                    format.distance(difference.value), direction(difference.value > 0), name(pair.level), name(other),
+                    format.distance(difference.value), direction(difference.value > 0), phrase(level), name(other),
                     details));
   }
 
   void describe_many_levels() {
     const std::vector<std::size_t> ranked = ranked_levels(levels_);
     const auto is_extreme = [&](const Pair& pair) {
-      return pair.comparison->differs() &&
+      return pair.comparison->matters() &&
              std::minmax(pair.level, pair.comparison->other) == std::minmax(ranked.front(), ranked.back());
     };
     // Without a difference between the extremes, their order could be chance.
     const bool extremes_differ = std::ranges::any_of(pairs_, is_extreme);
+    const auto extreme = [&](int sign) {
+      const std::size_t level = sign > 0 ? ranked.back() : ranked.front();
+      return fmt::format("{} with {} ({})", wording::Phrases::superlative(sign), phrase(level), value_of(level));
+    };
+    const int first = factorial::better_sign(measure_) > 0 ? 1 : -1;
     if (extremes_differ)
-      say(fmt::format("The {} is lowest with {} ({}) and highest with {} ({}).", singular_name(measure_),
-                      name(ranked.front()), value_of(ranked.front()), name(ranked.back()), value_of(ranked.back())));
+      say(fmt::format("The {} is {} and {}.", singular_name(measure_), extreme(first), extreme(-first)));
     else
       describe_difference(*std::ranges::max_element(pairs_, {}, [](const Pair& pair) {
         const LevelComparison& one = *pair.comparison;
-        return std::tuple(one.differs(), one.never_differs, std::fabs(one.difference.value_or(Estimate()).value));
+        return std::tuple(one.matters(), one.never_differs, std::fabs(one.difference.value_or(Estimate()).value));
       }));
     if (!extremes_differ) describe_range();
     std::vector<std::string> counts;
@@ -207,6 +238,8 @@ class Conclusion {
                                         {ComparisonResult::not_detected, "no difference detected"},
                                         {ComparisonResult::too_few_runs, "too few runs"}})
       if (count_pairs(result) > 0) counts.push_back(fmt::format("{} in {}", words, count_pairs(result)));
+    if (const auto negligible = std::ranges::count_if(pairs_, is_negligible); negligible > 0)
+      counts.push_back(fmt::format("negligible difference in {}", negligible));
     say(fmt::format("Of {} pairs of levels: {}.", pairs_.size(), fmt::join(counts, ", ")));
     describe_coverage();
   }
@@ -296,6 +329,20 @@ MeasureConclusion measure_conclusion(const Experiment& experiment, const Summary
   MeasureConclusion conclusion = Conclusion(experiment, summary, measure).parts();
   conclusion.caveats = followed_by(conclusion.caveats, left_out_text(experiment, summary, measure));
   return conclusion;
+}
+
+std::vector<std::size_t> concluded_measures(const Experiment& experiment, const Summary& summary) {
+  const auto has_effect = [&](std::size_t measure) {
+    if (measure < summary.effects.size() && summary.effects[measure].largest()) return true;
+    return std::ranges::any_of(summary.figures[measure], [](const LevelFigures& level) {
+      return std::ranges::any_of(level.comparisons, &LevelComparison::matters);
+    });
+  };
+  std::vector<std::size_t> measures(experiment.scalar_measures());
+  std::iota(measures.begin(), measures.end(), 0);
+  if (const auto lead = std::ranges::find_if(measures, has_effect); lead != measures.end())
+    std::rotate(measures.begin(), lead, lead + 1);
+  return measures;
 }
 
 std::string answer_text(const Experiment& experiment, const Summary& summary, std::size_t measure) {

@@ -61,7 +61,7 @@ class EffectRows {
     const auto end = [&](std::size_t step) {
       return axis.is_numeric() ? number(axis.numbers[axis.order[step]]) : Cells();
     };
-    for (const factorial::Reversal& one : breakdown.reversals) {
+    for (const factorial::Reversal& one : breakdown.tested_reversals) {
       const bool starts_lower = breakdown.contrast(one.value, one.other, one.before).sign < 0;
       Cells row = pair_cells(breakdown, one.value, one.other);
       row["lower_at"] = step_value(by, starts_lower ? one.before : one.after);
@@ -100,7 +100,7 @@ class EffectRows {
             {"seeds", contrast.seeds},
             {"p", number(contrast.p)},
             {"p_adjusted", number(contrast.p_adjusted)},
-            {"direction", kDirections[contrast.direction() + 1]}};
+            {"direction", kDirections[contrast.tested_direction() + 1]}};
   }
 
   Cells pair_cells(const factorial::Breakdown& breakdown, std::size_t value, std::size_t other) const {

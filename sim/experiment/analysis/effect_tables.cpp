@@ -4,10 +4,12 @@
 #include <cmath>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "experiment/analysis/capacity.h"
 #include "experiment/analysis/factorial/focus.h"
 #include "experiment/analysis/wording/phrases.h"
+#include "experiment/planning/factor_label.h"
 #include "experiment/planning/levels.h"
 
 namespace orrery::experiment {
@@ -16,6 +18,10 @@ namespace {
 
 bool has_several_factors(const Summary& summary) {
   return !summary.effects.empty() && summary.effects.front().factors.size() > 1;
+}
+
+bool has_effect_tables(const Summary& summary, std::size_t measure) {
+  return has_several_factors(summary) && !ranked_levels(summary.figures[measure]).empty();
 }
 
 // "-44%\n(-45% to -43%)"
@@ -37,6 +43,7 @@ std::string contrast_cell(MetricUnit unit, const factorial::Contrast& contrast) 
 
 std::string contrast_result(const factorial::Contrast& contrast) {
   using Result = LevelComparison::Result;
+  if (contrast.tested_direction() != contrast.direction()) return std::string(kNegligibleText);
   if (contrast.direction() != 0)
     return std::string(result_text(Result::significant)) + (contrast.is_by_never ? "\n(count of never)" : "");
   if (contrast.is_identical) return std::string(result_text(Result::identical));
@@ -66,7 +73,7 @@ std::string unless_reversed(const wording::Phrases& say, std::size_t factor, std
 }  // namespace
 
 TextTable term_table(const Experiment& experiment, const Summary& summary, std::size_t measure) {
-  if (!has_several_factors(summary) || summary.effects[measure].terms.empty()) return {};
+  if (!has_effect_tables(summary, measure) || summary.effects[measure].terms.empty()) return {};
   const wording::Phrases say(experiment, summary, measure);
   TextTable table{{"factor or interaction", "share of variation", "corrected p", ""}};
   for (const factorial::Term& term : say.effects.terms) {
@@ -74,6 +81,7 @@ TextTable term_table(const Experiment& experiment, const Summary& summary, std::
     if (!is_main && !term.is_detected() && say.effects.factors.size() > 3) continue;
     std::string p = "-", result(result_text(term.result));
     if (term.p_adjusted) p = *term.p_adjusted < 0.001 ? "< 0.001" : fmt::format("{:.3f}", *term.p_adjusted);
+    if (term.is_detected() && say.effects.is_negligible(term)) result = kNegligibleText;
     if (is_main) result = unless_reversed(say, term.factors.front(), std::nullopt, result);
     table.push_back({say.term(term), wording::percent_text(term.share), p, result});
   }
@@ -81,7 +89,7 @@ TextTable term_table(const Experiment& experiment, const Summary& summary, std::
 }
 
 TextTable effect_table(const Experiment& experiment, const Summary& summary, std::size_t measure) {
-  if (!has_several_factors(summary)) return {};
+  if (!has_effect_tables(summary, measure)) return {};
   const wording::Phrases say(experiment, summary, measure);
   TextTable table{{"averaged over the other factors", "means", "main effect\n(uncorrected 95%)", "corrected test"}};
   for (const std::size_t factor : say.effects.factors)
@@ -96,7 +104,7 @@ TextTable effect_table(const Experiment& experiment, const Summary& summary, std
 }
 
 TextTable gap_table(const Experiment& experiment, const Summary& summary, std::size_t measure) {
-  if (summary.effects.empty()) return {};
+  if (!has_effect_tables(summary, measure)) return {};
   const wording::Phrases say(experiment, summary, measure);
   const factorial::Breakdown* focus = focus_of(say.effects);
   if (focus == nullptr || !focus->by) return {};
@@ -120,14 +128,14 @@ TextTable ranking_table(const Experiment& experiment, const Summary& summary, st
   if (!has_columns) table.front().emplace_back();
   for (const std::size_t factor : factors) table.front().push_back(experiment.factors[factor].name);
   for (std::size_t measure = 0; measure < measures; ++measure)
-    table.front().push_back(experiment.measures[measure].name);
+    table.front().push_back(wording::measure_title(experiment.measures[measure]));
   if (!experiment.target.empty()) table.front().emplace_back("target");
   for (const std::size_t level : recommended_levels(experiment, summary)) {
     if (table.size() > rows) break;
     std::vector<std::string>& row = table.emplace_back();
     if (!has_columns) row.push_back(experiment.levels[level].label());
     for (const std::size_t factor : factors)
-      row.push_back(experiment.factors[factor].values[coordinate_of(experiment, level, factor)]);
+      row.push_back(value_with_unit(experiment.factors[factor], coordinate_of(experiment, level, factor)));
     for (std::size_t measure = 0; measure < measures; ++measure) {
       const LevelFigures& figures = summary.figures[measure][level];
       row.push_back(wording::level_value_text(experiment.measures[measure].unit, figures) + failed_note(figures));
@@ -140,10 +148,13 @@ TextTable ranking_table(const Experiment& experiment, const Summary& summary, st
 std::string ranking_title(const Experiment& experiment, std::size_t rows) {
   const std::size_t levels = experiment.levels.size();
   if (levels == 1) return "Means";
-  return fmt::format("{} {} levels, ranked by {}{} {}", rows < levels ? fmt::format("The first {} of", rows) : "All",
-                     levels, experiment.target.empty() ? "" : "the target and then by ",
-                     wording::Phrases::superlative(factorial::better_sign(experiment.measures.front())),
-                     experiment.measures.front().name);
+  std::vector<std::string> criteria;
+  if (!experiment.target.empty()) criteria.emplace_back("the target");
+  if (const int better = factorial::better_sign(experiment.measures.front()); better != 0)
+    criteria.push_back(fmt::format("{} {}", wording::Phrases::superlative(better),
+                                   wording::measure_title(experiment.measures.front())));
+  return fmt::format("{} {} levels{}{}", rows < levels ? fmt::format("The first {} of", rows) : "All", levels,
+                     criteria.empty() ? "" : ", ranked by ", fmt::join(criteria, " and then by "));
 }
 
 }  // namespace orrery::experiment

@@ -114,8 +114,13 @@ std::vector<LevelFigures> analyse(const std::vector<Sample>& samples, std::size_
   for (const Sample& sample : samples) levels.push_back(figures_of_level(sample, unit));
   const double alpha = (1 - kConfidence) / std::max(1.0, comparisons);
   const auto add = [&](std::size_t level, std::size_t other) {
-    levels[level].comparisons.emplace_back(compare_levels(samples[level], samples[other], alpha)).other = other;
-    auto& difference = levels[level].comparisons.back().difference;
+    LevelComparison& added =
+        levels[level].comparisons.emplace_back(compare_levels(samples[level], samples[other], alpha));
+    added.other = other;
+    auto& difference = added.difference;
+    added.is_small =
+        difference && !added.never_differs && !added.missing_differs &&
+        are_practically_equal(added.other_mean + difference->value, added.other_mean, unit == MetricUnit::percent);
     const bool is_of_shares =
         unit == MetricUnit::percent && std::max(levels[level].most, levels[other].most) <= 1 + 1e-9;
     if (is_of_shares && difference && difference->interval)
@@ -276,7 +281,10 @@ std::vector<LevelFigures> figures_of(const std::vector<std::vector<SeedFigure>>&
 std::vector<std::size_t> ranked_levels(std::span<const LevelFigures> levels) { return levels_by_mean(levels, 1); }
 
 std::vector<std::size_t> best_levels(const Measure& measure, std::span<const LevelFigures> levels) {
-  return levels_by_mean(levels, -factorial::better_sign(measure));
+  const int better = factorial::better_sign(measure);
+  std::vector<std::size_t> ranked = levels_by_mean(levels, -better);
+  if (better == 0) std::ranges::sort(ranked);
+  return ranked;
 }
 
 Summary summarise(const Experiment& experiment, const Store& store) {

@@ -97,7 +97,7 @@ double comparison_count(const Experiment& experiment);
 std::vector<LevelFigures> figures_of(const std::vector<std::vector<SeedFigure>>& levels, std::size_t baseline = 0);
 // The levels that have values, from the lowest to the highest: by their share of "never", then by their mean.
 std::vector<std::size_t> ranked_levels(std::span<const LevelFigures> levels);
-// The same with the best first, which is the highest if the metric declares that as better.
+// The same with the best first. If the metric declares no good direction, the levels keep their own order.
 std::vector<std::size_t> best_levels(const Measure& measure, std::span<const LevelFigures> levels);
 
 // A published figure beside ours.
@@ -117,6 +117,8 @@ struct ComparedText {
   std::string result;  // "met" or "missed"
 };
 ComparedText compared_text(const Experiment& experiment, const Compared& compared);
+// One sentence that names the first missed value; empty if all are met.
+std::string missed_values_text(const Experiment& experiment, const Summary& summary);
 // All comparisons as a plain-text table.
 std::string comparison_table(const Experiment& experiment, const Summary& summary);
 
@@ -129,11 +131,14 @@ struct MeasureConclusion {
   std::string text() const;
 };
 MeasureConclusion measure_conclusion(const Experiment& experiment, const Summary& summary, std::size_t measure);
+// The scalar measures in the order of their conclusions. The first on which the levels have an effect leads.
+std::vector<std::size_t> concluded_measures(const Experiment& experiment, const Summary& summary);
 // The conclusion for one measure, with every caveat: runs without a finite value, too few runs, constant values.
 std::string answer_text(const Experiment& experiment, const Summary& summary, std::size_t measure);
 
 // Tables for the terminal and the report, with a header row. A cell may have a second part after a line feed.
 using TextTable = std::vector<std::vector<std::string>>;
+// The first two are empty if no run has a value for the measure.
 TextTable level_table(const Experiment& experiment, const Summary& summary, std::size_t measure, bool has_p99);
 TextTable pair_table(const Experiment& experiment, const Summary& summary, std::size_t measure);
 // The percentiles of the measure's histograms; empty if it has none.
@@ -142,5 +147,7 @@ TextTable percentile_table(const Experiment& experiment, const Summary& summary,
 std::string failed_note(const LevelFigures& level);
 // "significant", "not detected", "too few runs", "identical" or "constant".
 std::string_view result_text(LevelComparison::Result result);
+// Tables for people show this in place of "significant" or "constant". The data files keep the result of the test.
+inline constexpr std::string_view kNegligibleText = "negligible";
 
 }  // namespace orrery::experiment

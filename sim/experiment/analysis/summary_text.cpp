@@ -5,6 +5,7 @@
 
 #include "core/statistic.h"
 #include "experiment/analysis/summary.h"
+#include "experiment/analysis/wording/phrases.h"
 #include "run/metrics.h"
 #include "run/text_table.h"
 
@@ -32,7 +33,8 @@ void add_mean_cells(std::vector<std::string>& row, MetricUnit unit, const LevelF
 }
 
 // The difference and the result of the tests.
-void add_comparison_cells(std::vector<std::string>& row, MetricUnit unit, const LevelComparison& comparison) {
+void add_comparison_cells(std::vector<std::string>& row, MetricUnit unit, std::span<const LevelFigures> levels,
+                          std::size_t level, const LevelComparison& comparison) {
   std::string difference = "-";
   if (comparison.difference) {
     const NumberFormat format(unit, *comparison.difference);
@@ -40,16 +42,14 @@ void add_comparison_cells(std::vector<std::string>& row, MetricUnit unit, const 
     if (format.has_interval()) difference += fmt::format("\n({})", interval_text(unit, *comparison.difference, true));
   }
   row.push_back(std::move(difference));
-  row.emplace_back(result_text(comparison.result));
+  // More seeds do not help a level at which no run has a value.
+  const bool has_values = levels[level].runs > 0 && levels[comparison.other].runs > 0;
+  if (comparison.differs())
+    row.emplace_back(comparison.is_small ? kNegligibleText : result_text(comparison.result));
+  else
+    row.emplace_back(has_values ? result_text(comparison.result) : "no value");
   if (comparison.result == LevelComparison::Result::significant && !comparison.mean_differs)
     row.back() += comparison.never_differs ? "\n(count of never)" : "\n(count of no value)";
-}
-
-void add_difference_cells(std::vector<std::string>& row, MetricUnit unit, const LevelFigures& level, bool is_baseline) {
-  if (is_baseline)
-    row.insert(row.end(), {"", "baseline"});
-  else
-    add_comparison_cells(row, unit, level.comparisons.front());
 }
 
 std::string published_text(const Experiment& experiment, const Published& published) {
@@ -78,6 +78,27 @@ ComparedText compared_text(const Experiment& experiment, const Compared& compare
           .result = compared.holds() ? "met" : "missed"};
 }
 
+std::string missed_values_text(const Experiment& experiment, const Summary& summary) {
+  std::vector<Compared> missed = compare(experiment, summary);
+  std::erase_if(missed, [](const Compared& one) { return one.holds(); });
+  if (missed.empty()) return {};
+  const auto is_new = [](const Compared& one) { return one.published->because.empty(); };
+  const auto known = static_cast<std::size_t>(std::ranges::stable_partition(missed, is_new).size());
+  const Published& first = *missed.front().published;
+  const ComparedText row = compared_text(experiment, missed.front());
+  const std::size_t total = experiment.published.size();
+  std::string text = total == 1 ? "The model misses the published value"
+                                : fmt::format("The model misses {} of {} published values", missed.size(), total);
+  if (known > 0)
+    text += known == missed.size() ? ", for a known reason" : fmt::format(", {} for a known reason", known);
+  text += missed.size() > 1 ? ": for example, " : ": ";
+  if (experiment.levels.size() > 1) text += fmt::format("with {}, ", wording::level_phrase(experiment, first.level));
+  const std::string statistic = read_statistic(first.statistic).value_or(Statistic()).in_words();
+  return fmt::format("{}the {} {} ({} of the runs), where {} was published.", text,
+                     wording::singular_name(experiment.measures[first.measure]),
+                     missed.front().ours ? "is " + row.simulated : "has no value", statistic, row.published);
+}
+
 std::string comparison_table(const Experiment& experiment, const Summary& summary) {
   TableRows rows{{"", "published", "simulated", "tolerance", ""}};
   for (const Compared& one : compare(experiment, summary)) {
@@ -103,6 +124,7 @@ std::string_view result_text(LevelComparison::Result result) {
 TextTable level_table(const Experiment& experiment, const Summary& summary, std::size_t measure, bool has_p99) {
   const MetricUnit unit = experiment.measures[measure].unit;
   const std::vector<LevelFigures>& levels = summary.figures[measure];
+  if (ranked_levels(levels).empty()) return {};
   TextTable table{{"", "mean", "95% interval", "median", "p90"}};
   if (has_p99) table.front().emplace_back("p99");
   table.front().emplace_back("runs");
@@ -124,17 +146,22 @@ TextTable level_table(const Experiment& experiment, const Summary& summary, std:
     add_quantile(level.p90);
     if (has_p99) add_quantile(level.p99);
     row.push_back(runs_cell(level));
-    if (levels.size() > 1) add_difference_cells(row, unit, level, i == experiment.baseline);
+    if (i != experiment.baseline)
+      add_comparison_cells(row, unit, levels, i, level.comparisons.front());
+    else if (levels.size() > 1)
+      row.insert(row.end(), {"", "baseline"});
   }
   return table;
 }
 
 TextTable pair_table(const Experiment& experiment, const Summary& summary, std::size_t measure) {
+  if (ranked_levels(summary.figures[measure]).empty()) return {};
   TextTable table{{"level", "compared with", "difference", ""}};
   for (std::size_t level = 0; level < experiment.levels.size(); ++level)
     for (const LevelComparison& comparison : summary.figures[measure][level].comparisons) {
       table.push_back({experiment.levels[level].label(), experiment.levels[comparison.other].label()});
-      add_comparison_cells(table.back(), experiment.measures[measure].unit, comparison);
+      add_comparison_cells(table.back(), experiment.measures[measure].unit, summary.figures[measure], level,
+                           comparison);
     }
   return table;
 }

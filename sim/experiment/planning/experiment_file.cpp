@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "experiment/planning/factor_label.h"
 #include "experiment/planning/target.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
@@ -113,15 +114,24 @@ class QuestionReader {
     Factor factor;
     factor.directory = load_.directory;
     for (const YamlEntry& entry : item.entries) {
-      const std::vector<std::string> values = read_values(entry);
+      const auto labelled = read_labelled_path(entry.key);
+      if (!labelled) return load_.reporter.error(entry.key_place, labelled.error());
+      const std::vector<std::string> values = read_values(labelled->path, entry.value);
       if (values.empty()) return;
-      if (factor.paths.empty()) factor.rows.resize(values.size());
+      if (factor.paths.empty()) {
+        factor.rows.resize(values.size());
+        factor.name = labelled->name;
+        factor.unit = labelled->unit;
+      } else if (!labelled->name.empty()) {
+        return load_.reporter.error(entry.key_place, "paths in one item are one factor, so only the first has a name");
+      }
       if (values.size() != factor.rows.size())
-        return load_.reporter.error(entry.key_place,
-                                    fmt::format("{} has {} values but {} has {}; paths in one item need equally many",
-                                                entry.key, values.size(), factor.paths.front(), factor.rows.size()),
-                                    "to run every combination, put each path in a separate item");
-      factor.paths.push_back(entry.key);
+        return load_.reporter.error(
+            entry.key_place,
+            fmt::format("{} has {} values but {} has {}; paths in one item need equally many", labelled->path,
+                        values.size(), factor.paths.front(), factor.rows.size()),
+            "to run every combination, put each path in a separate item");
+      factor.paths.push_back(labelled->path);
       factor.places.push_back(place_text(entry.key_place));
       for (std::size_t i = 0; i < values.size(); ++i) factor.rows[i].push_back(values[i]);
     }
@@ -131,20 +141,20 @@ class QuestionReader {
   }
 
   // Reports, and gives nothing, where there is none.
-  std::vector<std::string> read_values(const YamlEntry& entry) {
-    std::vector<YamlNode> given = entry.value.items;
-    if (entry.value.is_text()) given.push_back(entry.value);
+  std::vector<std::string> read_values(const std::string& path, const YamlNode& list) {
+    std::vector<YamlNode> given = list.items;
+    if (list.is_text()) given.push_back(list);
     std::vector<std::string> values;
     for (const YamlNode& one : given) {
-      const std::string item = with_range_spelled(out_, entry.key, override_text(one));
+      const std::string item = with_range_spelled(out_, path, override_text(one));
       if (const auto added = append_values(values, item); !added) {
         load_.reporter.error(one.place, added.error());
         return {};
       }
     }
     if (values.empty())
-      load_.reporter.error(entry.value.place, fmt::format("{}: expected a list of values such as [3, 5, 7], found {}",
-                                                          entry.key, found_text(entry.value)));
+      load_.reporter.error(
+          list.place, fmt::format("{}: expected a list of values such as [3, 5, 7], found {}", path, found_text(list)));
     return values;
   }
 

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "experiment/planning/factor_label.h"
 #include "scenario/diagnostics.h"
 #include "text/quoted.h"
 
@@ -76,7 +77,19 @@ tl::expected<void, std::string> add_dimensions(Experiment& experiment, const std
     auto names = row_names(factor);
     if (!names) return tl::unexpected(names.error());
     const std::string& path = factor.paths.front();
-    experiment.factors.push_back({path, short_name(path, experiment.paths), *std::move(names)});
+    const bool is_named = !factor.name.empty();
+    Dimension added{path, is_named ? factor.name : short_name(path, experiment.paths), *std::move(names), is_named,
+                    factor.unit};
+    const auto refuse = [&](const std::string& why) {
+      return tl::unexpected(fmt::format("{} as {}: {}", path, added.name, why));
+    };
+    if (!added.unit.empty() && !axis_values(added))
+      return refuse(fmt::format("the value {} cannot be expressed in the unit {}", in_quotes(added.values.back()),
+                                in_quotes(added.unit)));
+    for (const Dimension& other : experiment.factors)
+      if (other.name == added.name && (is_named || other.is_named))
+        return refuse(other.path + " has the same name; choose another");
+    experiment.factors.push_back(std::move(added));
   }
   return {};
 }
@@ -88,8 +101,8 @@ void add_level(Experiment& experiment, const std::vector<Factor>& factors, const
     const std::size_t row = point[i];
     const Dimension& factor = experiment.factors[i];
     level.values.insert(level.values.end(), factors[i].rows[row].begin(), factors[i].rows[row].end());
-    level.name += factors.size() == 1 ? factor.values[row]
-                                      : fmt::format("{}{} {}", i == 0 ? "" : ", ", factor.name, factor.values[row]);
+    const std::string value = value_with_unit(factor, row);
+    level.name += factors.size() == 1 ? value : fmt::format("{}{} {}", i == 0 ? "" : ", ", factor.name, value);
   }
 }
 
@@ -136,8 +149,11 @@ tl::expected<void, std::string> add_levels(Experiment& experiment, const std::ve
                                            const std::vector<tuning::Point>& points) {
   if (auto added = add_dimensions(experiment, factors); !added) return added;
   for (const tuning::Point& point : points) add_level(experiment, factors, point);
-  for (const std::string& path : experiment.paths)
-    experiment.tuning.names.push_back(short_name(path, experiment.paths));
+  for (const std::string& path : experiment.paths) {
+    const auto factor = std::ranges::find(experiment.factors, path, &Dimension::path);
+    experiment.tuning.names.push_back(factor != experiment.factors.end() ? factor->name
+                                                                         : short_name(path, experiment.paths));
+  }
   experiment.factors.clear();
   return {};
 }

@@ -24,6 +24,7 @@ struct Factor {
   std::vector<std::vector<std::string>> rows;  // a value of each path
   std::string directory = {};                  // where files under `scenario` are looked for first
   std::vector<std::string> places = {};        // for messages: FILE:LINE:COLUMN of each path; empty: --vary
+  std::string name = {}, unit = {};            // that the user gave; may be empty
 };
 
 // All errors are phrases.

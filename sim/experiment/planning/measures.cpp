@@ -188,6 +188,11 @@ tl::expected<double, std::string> read_measured_value(MetricUnit unit, const std
   return read().map_error([](const ValueError& error) { return error.text; });
 }
 
+const Metric* metric_of(const Measure& measure) {
+  const std::string_view text = measure.text;
+  return find_metric(split_measure(text.substr(0, find_quotient_word(text))).metric_name());
+}
+
 std::string measure_in_words(std::string measure) {
   return fmt::to_string(fmt::join(split_unquoted(measure, "_"), " "));
 }

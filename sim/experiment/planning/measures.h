@@ -48,6 +48,9 @@ tl::expected<void, std::string> add_series(Experiment& experiment, std::vector<A
 // A value such as 200ms or 99%, in its base unit. The error is a phrase.
 tl::expected<double, std::string> read_measured_value(MetricUnit unit, const std::string& text);
 
+// Of a quotient, the numerator's. Null if stored results name a metric that this version lacks.
+const Metric* metric_of(const Measure& measure);
+
 // "leaderless time of server"
 std::string measure_in_words(std::string measure);
 

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "experiment/planning/factor_label.h"
 #include "experiment/planning/measures.h"
 #include "experiment/planning/target.h"
 #include "experiment/tuning/objectives.h"
@@ -435,7 +436,9 @@ tl::expected<Factor, std::string> read_factor(std::string_view text, const Quest
   if (equals == std::string_view::npos || equals == 0 || equals + 1 == text.size())
     return tl::unexpected(
         fmt::format("expected PATH=VALUE,VALUE such as system.server.count=3,5,7, found {}", in_quotes(text)));
-  Factor factor{{std::string(text.substr(0, equals))}, {}};
+  const auto labelled = read_labelled_path(text.substr(0, equals));
+  if (!labelled) return tl::unexpected(labelled.error());
+  Factor factor{.paths = {labelled->path}, .rows = {}, .name = labelled->name, .unit = labelled->unit};
   std::vector<std::string> values;
   for (const std::string_view item : split_values(text.substr(equals + 1)))
     if (const auto added = append_values(values, with_range_spelled(question, factor.paths.front(), item)); !added)

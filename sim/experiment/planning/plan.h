@@ -76,8 +76,8 @@ std::string scenario_beside(const std::string& directory, const std::string& sce
 // does. Any other item is returned unchanged. The question gives the scenario, its variant and its overrides.
 std::string with_range_spelled(const Question& question, const std::string& path, std::string_view item);
 
-// "PATH=VALUE,VALUE,..." as --vary takes it; a value may be several, as expand_values() has them. Without a scenario in
-// the question, LOW..HIGH is one value. The error is a phrase.
+// "PATH [as NAME [(UNIT)]]=VALUE,VALUE,..." as --vary takes it; a value may be several, as expand_values() has them.
+// Without a scenario in the question, LOW..HIGH is one value. The error is a phrase.
 tl::expected<Factor, std::string> read_factor(std::string_view text, const Question& question = {});
 
 }  // namespace orrery::experiment

@@ -78,7 +78,7 @@ std::string svg_of(const MeansChart& chart) {
     if (one.published) extent.add(*one.published);
   }
   if (extent.is_empty() || !(extent.has_width() || intervals.has_width() || has_gap)) return {};
-  const Scale scale = value_scale(chart.title, chart.unit, extent, intervals);
+  const Scale scale = value_scale(chart.title, chart.unit, extent.in_proportion(chart.unit), intervals);
   const double left = names + 24, right = kWidth - std::min(labels, 280.0) - 20;
   const double bottom = kTop + row_height * static_cast<double>(chart.rows.size());
   const auto at = [x = scale.axis(left, right)](double value) { return x.at(value); };

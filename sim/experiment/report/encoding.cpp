@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "core/check.h"
+#include "experiment/planning/factor_label.h"
 #include "experiment/planning/values.h"
 
 namespace orrery::experiment {
@@ -26,7 +27,7 @@ std::vector<std::size_t> evenly_spaced(std::size_t count, std::size_t limit) {
 }
 
 std::string value_name(const Dimension& factor, std::size_t value) {
-  return factor.name.empty() ? factor.values[value] : factor.name + " " + factor.values[value];
+  return (factor.name.empty() ? "" : factor.name + " ") + value_with_unit(factor, value);
 }
 
 class FactorEncoder {

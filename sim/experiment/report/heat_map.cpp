@@ -113,7 +113,7 @@ std::string heat_map(const GridChart& chart) {
       if (one.mean) values.add(one.mean->value);
   if (values.is_empty()) return {};
   for (const std::string& column : chart.columns) labels = std::clamp(text_width(column) + 8, labels, 80.0);
-  const HeatScale scale(values, chart.unit);
+  const HeatScale scale(values.in_proportion(chart.unit), chart.unit);
   const HeatRowLabels names(chart.row_factors);
   const double left = names.right(), right = kWidth - 24;
   const double width = (right - left) / static_cast<double>(chart.columns.size());

@@ -133,7 +133,8 @@ std::string line_chart(const GridChart& chart) {
     return (chart.shows_intervals() ? row.intervals() : "") + row.line();
   };
   return svg::draw_figure(
-      {chart.title, column_scale(chart), svg::value_scale(chart.title, chart.unit, values, intervals), chart.encoding},
+      {chart.title, column_scale(chart),
+       svg::value_scale(chart.title, chart.unit, values.in_proportion(chart.unit), intervals), chart.encoding},
       draw);
 }
 

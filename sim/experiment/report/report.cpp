@@ -7,6 +7,7 @@
 
 #include "experiment/analysis/capacity.h"
 #include "experiment/analysis/effect_tables.h"
+#include "experiment/analysis/wording/phrases.h"
 #include "experiment/report/hdr_percentiles.h"
 #include "experiment/report/report_charts.h"
 #include "experiment/report/report_csv.h"
@@ -107,8 +108,9 @@ std::string conclusions_section(const Experiment& experiment, const Summary& sum
   constexpr std::size_t kMeasures = 4, kRanked = 10;
   const std::size_t measures = std::min(kMeasures, experiment.scalar_measures());
   std::string html = paragraph(target_text(experiment, summary), " class=\"lead\"");
-  for (std::size_t measure = 0; measure < measures && experiment.find.empty(); ++measure) {
-    const MeasureConclusion conclusion = measure_conclusion(experiment, summary, measure);
+  const std::vector<std::size_t> order = concluded_measures(experiment, summary);
+  for (std::size_t i = 0; i < measures && experiment.find.empty(); ++i) {
+    const MeasureConclusion conclusion = measure_conclusion(experiment, summary, order[i]);
     if (html.empty())
       html = paragraph(conclusion.headline, " class=\"lead\"") + paragraph(conclusion.details) +
              paragraph(conclusion.caveats);
@@ -125,7 +127,7 @@ std::string conclusions_section(const Experiment& experiment, const Summary& sum
 // With two levels, the table of levels already has the only pair.
 std::string pairs_section(const Experiment& experiment, const Summary& summary, std::size_t measure) {
   constexpr std::size_t kMaxLevelsListed = 20;
-  if (experiment.levels.size() <= 2) return {};
+  if (experiment.levels.size() <= 2 || ranked_levels(summary.figures[measure]).empty()) return {};
   if (experiment.levels.size() > kMaxLevelsListed)
     return paragraph("The comparisons between pairs of levels are in comparisons.csv.", " class=\"quiet\"");
   return folded("All pairs of levels", html_table(pair_table(experiment, summary, measure)));
@@ -231,13 +233,14 @@ std::optional<Experiment> with_numbered_finalists(const Experiment& experiment, 
 std::string measure_sections(const Experiment& experiment, const Summary& summary,
                              const std::vector<std::vector<ReportChart>>& charts, std::size_t figure) {
   const bool has_target = !experiment.target.empty();
+  const std::size_t lead = concluded_measures(experiment, summary).front();
   std::string html;
   for (std::size_t measure = 0; measure < charts.size(); ++measure) {
     const Measure& own = experiment.measures[measure];
-    html += fmt::format("<h2>{}</h2>\n", xml_text(own.name));
+    html += fmt::format("<h2>{}</h2>\n", xml_text(wording::measure_title(own)));
     if (own.name != own.text)
       html += fmt::format("<p class=\"quiet\">Measured in each run: <code>{}</code></p>\n", xml_text(own.text));
-    if (!experiment.is_tuned() && (measure > 0 || has_target))
+    if (!experiment.is_tuned() && (measure != lead || has_target))
       html += paragraph(answer_text(experiment, summary, measure));
     const std::string left_out = left_out_text(experiment, summary, measure);
     for (const ReportChart& chart : charts[measure]) html += figure_html(chart, ++figure, left_out);
@@ -264,14 +267,17 @@ std::string page(const fs::path& folder, const Experiment& experiment, const Exp
                                 counted_noun(summary.runs, "run"), seeds_phrase(experiment.seeds),
                                 experiment.recorded_by.empty() ? program_version() : experiment.recorded_by),
                     " class=\"quiet\"");
+  const std::string missed = missed_values_text(experiment, summary);
+  html += paragraph(missed, " class=\"lead off\"");
   html += paragraph(summary.harms.violations_text(), " class=\"lead off\"");
   std::size_t figure = 0;
   html +=
       experiment.is_tuned() ? tuning_section(experiment, summary, figure) : conclusions_section(experiment, summary);
   html += paragraph(experiment.story);
   for (const std::string& note : experiment.notes) html += paragraph("Note: " + note + ".", " class=\"quiet\"");
-  html += measure_sections(labelled, summary, charts, figure);
-  html += published_section(experiment, summary);
+  const std::string measures = measure_sections(labelled, summary, charts, figure);
+  const std::string published = published_section(experiment, summary);
+  html += missed.empty() ? measures + published : published + measures;
   html += findings_section(experiment, summary);
   html += runs_section(folder, experiment, summary);
   html += "<h2>Reproducing this report</h2>\n" + code(command);

@@ -9,6 +9,7 @@
 #include "core/statistic.h"
 #include "core/value_text.h"
 #include "experiment/analysis/wording/phrases.h"
+#include "experiment/planning/factor_label.h"
 #include "experiment/planning/values.h"
 #include "experiment/report/chart.h"
 #include "experiment/report/svg.h"
@@ -106,6 +107,7 @@ class ChartChoice {
         summary_(summary),
         index_(measure),
         measure_(experiment.measures[measure]),
+        title_(wording::measure_title(measure_)),
         levels_(encode_levels(experiment)) {}
 
   std::vector<ReportChart> choose(const Store& store) {
@@ -164,9 +166,9 @@ class ChartChoice {
         return;
       }
     }
-    MeansChart chart{measure_.name, measure_.unit};
+    MeansChart chart{title_, measure_.unit};
     for (std::size_t level = 0; level < experiment_.levels.size(); ++level)
-      chart.rows.push_back({experiment_.levels[level].label(), {mean_of_level(level)}});
+      chart.rows.push_back({wording::level_phrase(experiment_, level), {mean_of_level(level)}});
     add("Means", svg_of(chart),
         "The mean of each level with its 95% confidence interval." + key_of(chart.rows) + published_key(true));
   }
@@ -174,14 +176,14 @@ class ChartChoice {
   // One factor gives the columns, and each combination of the others a row.
   GridChart grid_along(std::size_t along, const ChartFactors& varied) const {
     const Dimension& factor = varied.dimensions[along];
-    GridChart grid{measure_.name, measure_.unit, path_title(factor.path)};
+    GridChart grid{title_, measure_.unit, factor.is_named ? factor.name : path_title(factor.path)};
     const std::vector<std::size_t> order = display_order(factor);
-    if (const auto numeric = numeric_values(factor.values, factor.path)) {
+    if (const auto numeric = axis_values(factor)) {
       for (const std::size_t value : order) grid.positions.push_back(numeric->numbers[value]);
       if (grid.positions.front() == grid.positions.back()) grid.positions.clear();
       grid.column_unit = numeric->unit;
     }
-    for (const std::size_t value : order) grid.columns.push_back(factor.values[value]);
+    for (const std::size_t value : order) grid.columns.push_back(value_with_unit(factor, value));
     const ChartFactors others = varied.without(along);
     grid.row_factors = others.dimensions;
     grid.encoding = others.encoding();
@@ -196,7 +198,9 @@ class ChartChoice {
 
   void add_spread(const Store& store) {
     if (experiment_.levels.size() > svg::kStrokeCount || experiment_.seeds.count() < 2) return;
-    SpreadChart chart{measure_.name, measure_.unit, {}, levels_};
+    // Without variation between the seeds, the curves would only repeat the means.
+    if (std::ranges::all_of(summary_.figures[index_], &LevelFigures::is_constant)) return;
+    SpreadChart chart{title_, measure_.unit, {}, levels_};
     bool has_never = false, has_missing = false;
     for (std::size_t level = 0; level < experiment_.levels.size(); ++level) {
       SpreadCurve& curve = chart.curves.emplace_back();
@@ -232,10 +236,8 @@ class ChartChoice {
 
   void add_series(const TimeSeries& series, const std::vector<std::vector<WindowFigures>>& levels) {
     // The series may cover more than the measure's own time window.
-    const bool has_own_name = measure_.name.find(" during ") == std::string::npos;
-    GridChart grid{
-        has_own_name || measure_.is_quotient ? measure_.name : measure_.name.substr(0, measure_.name.find(" during ")),
-        measure_.unit, "simulated time"};
+    GridChart grid{measure_.is_quotient ? title_ : title_.substr(0, title_.find(" during ")), measure_.unit,
+                   "simulated time"};
     const auto in_nanoseconds = [](Duration time) { return static_cast<double>(time.nanoseconds()); };
     const DisplayUnit time = display_unit(MetricUnit::duration, in_nanoseconds(series.windows.back().end));
     grid.column_unit = time.symbol;
@@ -266,6 +268,7 @@ class ChartChoice {
   const Summary& summary_;
   const std::size_t index_;
   const Measure& measure_;
+  const std::string title_;
   const Encoding levels_;
   std::vector<ReportChart> charts_;
 };

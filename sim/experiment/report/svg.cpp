@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "experiment/analysis/comparison.h"
 #include "text/safe_text.h"
 
 namespace orrery::experiment::svg {
@@ -117,6 +118,12 @@ void Extent::add(const std::optional<Interval>& interval) {
   if (!interval) return;
   add(interval->low);
   add(interval->high);
+}
+
+Extent Extent::in_proportion(MetricUnit unit) const {
+  const double middle = (low + high) / 2;
+  const double half = 5 * kNegligibleShare * reference_size(middle, unit == MetricUnit::percent);
+  return has_width() ? Extent{std::min(low, middle - half), std::max(high, middle + half)} : *this;
 }
 
 Extent Extent::padded(MetricUnit unit) const {

@@ -69,6 +69,8 @@ struct Extent {
   bool has_width() const { return high - low > 1e-12 * std::fabs(high); }
   // With a margin at both ends; from 0 if that costs little, and not above 100%.
   Extent padded(MetricUnit unit) const;
+  // For comparing means: so wide that a negligible difference takes at most a tenth of it.
+  Extent in_proportion(MetricUnit unit) const;
 };
 
 }  // namespace orrery::experiment::svg

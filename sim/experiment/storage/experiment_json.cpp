@@ -49,6 +49,8 @@ void fields(Dimension& factor, const Visit& visit) {
   visit("path", factor.path);
   visit("name", factor.name);
   visit("values", factor.values);
+  visit("is_named", factor.is_named);
+  visit("unit", factor.unit);
 }
 template <class Visit>
 void fields(TimeSeries::Window& window, const Visit& visit) {

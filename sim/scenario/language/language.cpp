@@ -312,7 +312,8 @@ constexpr Key kExperiment[] = {
     value("variant", name, "", "", "Run only this variant of the scenario"),
     shaped("vary", Shape::factors,
            "Factors to vary: values for settings, `variant` or `scenario`. Each combination is one level; paths in the "
-           "same list item change together. By default the scenario's variants are compared"),
+           "same list item change together. `PATH as NAME (UNIT)` labels a factor in text and charts. By default the "
+           "scenario's variants are compared"),
     value("baseline", text, "", "", "Level that the tables compare the others with; by default the first"),
     shaped("seeds", Shape::seeds,
            "Seeds, such as 1..300, 1 to 300 or [1, 5, 10..20]; every level is run once per seed. By default 1..100"),

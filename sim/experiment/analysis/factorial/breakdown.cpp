@@ -34,15 +34,24 @@ std::optional<double> crossing_of(const Gap& gap, const Axis& axis, std::size_t 
   return average(places);
 }
 
-void add_reversals(Breakdown& breakdown, const Axis& axis) {
+std::vector<Reversal> reversals_of(const Breakdown& breakdown, const Axis& axis, int (Contrast::*direction)() const) {
+  std::vector<Reversal> reversals;
   for (const auto& [values, gap] : breakdown.gaps) {
     std::size_t last = 0;
     for (std::size_t step = 1; step < gap.steps.size(); ++step) {
-      if (gap.steps[step].direction() * gap.steps[last].direction() < 0)
-        breakdown.reversals.push_back({values.first, values.second, last, step, crossing_of(gap, axis, last, step)});
-      if (gap.steps[step].direction() != 0) last = step;
+      const int sign = (gap.steps[step].*direction)();
+      if (sign * (gap.steps[last].*direction)() < 0)
+        reversals.push_back({values.first, values.second, last, step, crossing_of(gap, axis, last, step)});
+      if (sign != 0) last = step;
     }
   }
+  return reversals;
+}
+
+bool has_direction(const Breakdown& breakdown, int (Contrast::*direction)() const) {
+  return std::ranges::any_of(breakdown.gaps, [&](const auto& one) {
+    return std::ranges::any_of(one.second.steps, [&](const Contrast& step) { return (step.*direction)() != 0; });
+  });
 }
 
 // Counts all pairs even if only some are compared, because the data choose those.
@@ -160,11 +169,8 @@ Contrast Breakdown::contrast(std::size_t value, std::size_t other, std::size_t s
   return found != gaps.end() ? found->second.steps[step] : gaps.at({other, value}).steps[step].reversed();
 }
 
-bool Breakdown::has_difference() const {
-  return std::ranges::any_of(gaps, [](const auto& one) {
-    return std::ranges::any_of(one.second.steps, [](const Contrast& step) { return step.direction() != 0; });
-  });
-}
+bool Breakdown::has_difference() const { return has_direction(*this, &Contrast::direction); }
+bool Breakdown::has_tested_difference() const { return has_direction(*this, &Contrast::tested_direction); }
 
 Breakdown breakdown_of(const Grid& grid, const Design& design, std::size_t factor, std::optional<std::size_t> by,
                        double error_share) {
@@ -181,7 +187,9 @@ Breakdown breakdown_of(const Grid& grid, const Design& design, std::size_t facto
         breakdown.gaps[{value, other}] = slices.gap(value, other);
     }
   adjust(breakdown, axis.order.size(), error_share);
-  if (by) add_reversals(breakdown, design.axes[*by]);
+  if (!by) return breakdown;
+  breakdown.reversals = reversals_of(breakdown, design.axes[*by], &Contrast::direction);
+  breakdown.tested_reversals = reversals_of(breakdown, design.axes[*by], &Contrast::tested_direction);
   return breakdown;
 }
 

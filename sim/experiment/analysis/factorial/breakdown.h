@@ -34,12 +34,15 @@ struct Breakdown {
   // The values that are compared with every other. With many values, these are the baseline and the extremes.
   std::vector<std::size_t> anchors = {};
   std::map<std::pair<std::size_t, std::size_t>, Gap> gaps = {};  // each pair once; the baseline is its second value
-  std::vector<Reversal> reversals = {};
+  std::vector<Reversal> reversals = {};                          // without a negligible side
+  std::vector<Reversal> tested_reversals = {};                   // of any size, for the data files
 
   // Of two different values, at least one of which is an anchor.
   Gap gap(std::size_t value, std::size_t other) const;
   Contrast contrast(std::size_t value, std::size_t other, std::size_t step) const;
+  // Whether some contrast is significant and not negligible.
   bool has_difference() const;
+  bool has_tested_difference() const;
 };
 
 // Holm's correction covers all contrasts, which together may use `error_share` of the 5% error rate.

@@ -120,6 +120,8 @@ Contrast contrast_of(const Grid& grid, const LevelPairs& pairs, Scale scale) {
   estimate_effect(contrast, finite);
   test_effect(contrast, finite, grid.seeds());
   test_never(contrast, grid, pairs);
+  contrast.is_small =
+      contrast.has_size() && are_practically_equal(contrast.mean, contrast.other_mean, scale == Scale::difference);
   return contrast;
 }
 

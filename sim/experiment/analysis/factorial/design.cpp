@@ -4,7 +4,7 @@
 #include <numeric>
 
 #include "experiment/planning/levels.h"
-#include "patterns/registry.h"
+#include "experiment/planning/measures.h"
 #include "text/words.h"
 
 namespace orrery::experiment::factorial {
@@ -55,14 +55,16 @@ bool is_factorial(const Experiment& experiment) {
 }
 
 int better_sign(const Measure& measure) {
-  for (const std::string_view word : words(measure.text))
-    if (const Metric* metric = find_metric(word)) return metric->caption.better == Better::higher ? 1 : -1;
-  return -1;
+  const Metric* metric = metric_of(measure);
+  const Better better = metric == nullptr ? Better::neither : metric->caption.better;
+  return better == Better::neither ? 0 : better == Better::higher ? 1 : -1;
 }
 
 Design design_of(const Experiment& experiment, std::size_t measure) {
+  const int better = better_sign(experiment.measures[measure]);
   Design design{.scale = experiment.measures[measure].unit == MetricUnit::percent ? Scale::difference : Scale::ratio,
-                .better = better_sign(experiment.measures[measure]),
+                .better = better > 0 ? 1 : -1,
+                .has_direction = better != 0,
                 .measures = experiment.scalar_measures()};
   for (std::size_t factor = 0; factor < experiment.factors.size(); ++factor)
     design.axes.push_back(axis_for(experiment, factor));

@@ -26,14 +26,16 @@ struct Axis {
 struct Design {
   std::vector<Axis> axes = {};  // by factor
   Scale scale = Scale::ratio;   // wherever the values allow it
-  int better = -1;              // the sign of an improvement
+  int better = -1;              // the sign of an improvement; without a good direction, it only sorts the values
+  bool has_direction = true;    // if not, no conclusion may single out a winner
   std::size_t measures = 1;     // that share the error rate
 };
 
 // Whether the levels are all combinations of the factors, and more than the two that a paired test covers.
 bool is_factorial(const Experiment& experiment);
 Design design_of(const Experiment& experiment, std::size_t measure);
-// 1 if the measure's metric declares that higher is better, and otherwise -1.
+// 1 if the measure's metric declares that higher is better, -1 for lower, and 0 if it has no good direction.
+// A quotient has the direction of its numerator.
 int better_sign(const Measure& measure);
 
 }  // namespace orrery::experiment::factorial

@@ -25,6 +25,12 @@ double error_share_of_contrasts(const Effects& effects, std::size_t factor) {
   return share / (idle * factors * static_cast<double>(effects.design.measures));
 }
 
+bool is_significant(const Effects& effects, std::size_t factor) {
+  return effects.share({factor}) > 0 || std::ranges::any_of(effects.breakdowns, [&](const Breakdown& one) {
+           return one.factor == factor && one.has_tested_difference();
+         });
+}
+
 }  // namespace
 
 const Breakdown& Effects::breakdown(std::size_t factor, std::optional<std::size_t> by) const {
@@ -34,15 +40,38 @@ const Breakdown& Effects::breakdown(std::size_t factor, std::optional<std::size_
   return *found;
 }
 
-bool Effects::matters(std::size_t factor) const {
-  return share({factor}) > 0 || std::ranges::any_of(breakdowns, [&](const Breakdown& one) {
-           return one.factor == factor && one.has_difference();
-         });
+Contrast Effects::main_effect(std::size_t factor) const {
+  const Breakdown& overall = breakdown(factor);
+  const std::vector<std::size_t>& ranking = overall.rankings.front();
+  return ranking.size() < 2 ? Contrast() : overall.contrast(ranking.front(), ranking.back(), 0);
+}
+
+std::pair<bool, std::pair<bool, double>> Effects::size(std::size_t factor) const {
+  const Contrast effect = main_effect(factor);
+  return {effect.is_by_never && effect.direction() != 0, effect.size()};
+}
+
+bool Effects::matters(std::size_t factor) const { return is_significant(*this, factor) && !is_negligible(factor); }
+
+bool Effects::is_negligible(std::size_t factor) const {
+  const auto differs = [&](const Breakdown& one) { return one.factor == factor && one.has_difference(); };
+  return main_effect(factor).is_small && std::ranges::none_of(breakdowns, differs) && is_significant(*this, factor);
+}
+
+bool Effects::is_negligible(const Term& term) const {
+  return std::ranges::any_of(term.factors, [&](std::size_t factor) { return is_negligible(factor); });
+}
+
+std::optional<std::size_t> Effects::largest() const {
+  std::optional<std::size_t> found;
+  for (const std::size_t factor : factors)
+    if (matters(factor) && (!found || size(factor) > size(*found))) found = factor;
+  return found;
 }
 
 bool Effects::reverses(std::size_t factor) const {
-  return std::ranges::any_of(breakdowns,
-                             [&](const Breakdown& one) { return one.factor == factor && !one.reversals.empty(); });
+  return std::ranges::any_of(
+      breakdowns, [&](const Breakdown& one) { return one.factor == factor && !one.tested_reversals.empty(); });
 }
 
 double Effects::share(std::vector<std::size_t> together) const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "experiment/analysis/factorial/anova.h"
@@ -18,9 +19,19 @@ struct Effects {
   std::vector<Breakdown> breakdowns = {};  // each factor alone, and by each other factor
 
   const Breakdown& breakdown(std::size_t factor, std::optional<std::size_t> by = {}) const;
-  // Whether some term or contrast of the factor is significant.
+  // The factor's best value against its worst, averaged over the other factors. Empty without two values to compare.
+  Contrast main_effect(std::size_t factor) const;
+  // For finding the largest main effect. More runs that give "never" exceed any difference between means.
+  std::pair<bool, std::pair<bool, double>> size(std::size_t factor) const;
+  // Whether some term or contrast of the factor is significant, and its effect is not negligible.
   bool matters(std::size_t factor) const;
-  // Whether its effect reverses with some other factor.
+  // Whether its effect is significant, but too small to matter.
+  bool is_negligible(std::size_t factor) const;
+  // Whether that holds for a factor of the term.
+  bool is_negligible(const Term& term) const;
+  // The factor with the largest main effect among those that matter.
+  std::optional<std::size_t> largest() const;
+  // Whether its effect reverses with some other factor, at any size.
   bool reverses(std::size_t factor) const;
   // The sum of the shares of the detected terms that contain all these factors.
   double share(std::vector<std::size_t> together) const;

@@ -52,11 +52,10 @@ const Breakdown* focus_of(const Effects& effects) {
   if (effects.factors.size() == 1) return &effects.breakdown(effects.factors.front());
   const std::vector<Axis>& axes = effects.design.axes;
   const auto is_setting = [&](std::size_t factor) { return axes[factor].role < Role::environment; };
-  const std::size_t subject = std::ranges::min(effects.factors, {}, [&](std::size_t factor) {
-    // With two factors, it is a result if the design makes no difference.
-    const bool is_passed_over = effects.factors.size() > 2 && !effects.matters(factor);
-    return std::tuple(!is_setting(factor), is_passed_over, axes[factor].role, axes[factor].order.size(),
-                      -effects.share({factor}));
+  // If the study has only one setting, it is a result that this setting makes no difference.
+  const std::size_t subject = std::ranges::max(effects.factors, {}, [&](std::size_t factor) {
+    return std::tuple(is_setting(factor), effects.matters(factor), -static_cast<int>(axes[factor].role),
+                      effects.size(factor));
   });
   const bool is_tuning = std::ranges::count_if(effects.factors, is_setting) > 2 || effects.factors.size() > 3;
   if (is_tuning && axes[subject].role != Role::variant) return nullptr;

@@ -23,17 +23,15 @@ class OneFactor {
   }
 
   Sentences sentences() const {
-    if (ranking_.size() < 2) return {};
+    if (ranking_.size() < 2 || !say_.effects.matters(breakdown_.factor)) return {};
     const std::size_t best = ranking_.front(), worst = ranking_.back();
-    const auto is_beaten = [&](std::size_t value) { return direction(best, value) == better_; };
-    // Noise can hide single differences of an effect that is significant as a whole.
-    if (std::ranges::none_of(ranking_, is_beaten) && say_.effects.share({breakdown_.factor}) == 0) return {};
     if (axis_.is_numeric()) {
       if (is_turning_point(best, better_)) return {turning_point(best, better_), ties(best)};
       if (is_turning_point(worst, -better_)) return {turning_point(worst, -better_)};
       for (const int sign : {1, -1})
         if (is_trend(sign)) return {trend(sign)};
     }
+    if (!say_.effects.design.has_direction) return {extremes()};
     return {winner(), ties(best)};
   }
 
@@ -74,7 +72,7 @@ class OneFactor {
   // "44% lower than with 5ms (20 ms)"
   std::string against(std::size_t anchor, std::size_t other) const {
     const factorial::Contrast contrast = breakdown_.contrast(anchor, other, 0);
-    if (contrast.sign == 0 && contrast.has_size()) return "the same as with " + name(other);
+    if (contrast.is_small) return (contrast.sign == 0 ? "the same as with " : "about the same as with ") + name(other);
     const bool is_complete = contrast.has_size() && say_.levels[other].never == 0;
     return fmt::format("{} than with {} ({}{})",
                        is_complete ? say_.change(contrast) : std::string(say_.comparative(better_)), name(other),
@@ -133,11 +131,22 @@ class OneFactor {
                        say_.level_value(best), listed(rivals));
   }
 
+  std::string extremes() const {
+    return fmt::format("The {} ranges from {} with {} to {} with {}.", say_.subject(),
+                       say_.level_value(ranking_.front()), setting(ranking_.front()), say_.level_value(ranking_.back()),
+                       name(ranking_.back()));
+  }
+
   std::string ties(std::size_t best) const {
-    std::vector<std::string> names;
+    std::vector<std::string> unsure, negligible;
     for (const std::size_t value : ranking_)
-      if (value != best && say_.levels[value].finite > 0 && direction(best, value) == 0) names.push_back(name(value));
-    return names.empty() ? "" : fmt::format("These seeds cannot tell {} from {}.", name(best), listed(names));
+      if (value != best && say_.levels[value].finite > 0 && direction(best, value) == 0)
+        (breakdown_.contrast(best, value, 0).tested_direction() == 0 ? unsure : negligible).push_back(name(value));
+    std::string text;
+    if (!unsure.empty()) text = fmt::format("These seeds cannot tell {} from {}.", name(best), listed(unsure));
+    if (negligible.empty()) return text;
+    return fmt::format("{}{}The lead of {} over {} is negligible.", text, text.empty() ? "" : " ", name(best),
+                       listed(negligible));
   }
 
   const Phrases& say_;

@@ -7,8 +7,11 @@
 #include <fmt/ranges.h>
 
 #include "core/statistic.h"
+#include "experiment/planning/factor_label.h"
 #include "experiment/planning/measures.h"
+#include "kit/captions.h"
 #include "run/metrics.h"
+#include "scenario/expectations/measure_words.h"
 
 namespace orrery::experiment::wording {
 
@@ -25,6 +28,14 @@ std::string multiple_text(const factorial::Contrast& contrast) {
   return fmt::format("{:.{}f}", multiple, multiple < 9.95 ? 1 : 0);
 }
 
+// Whether a word before "of", "per" or "during" is a plural.
+bool has_plural_head(std::string name) {
+  name += ' ';
+  const std::size_t head_end = std::min({name.find(" of "), name.find(" per "), name.find(" during ")});
+  const std::size_t plural = name.find("s ");
+  return plural < head_end && plural > 0 && name[plural - 1] != 's';
+}
+
 }  // namespace
 
 std::string variant_title(const Scenario& scenario, const std::string& id) {
@@ -34,20 +45,44 @@ std::string variant_title(const Scenario& scenario, const std::string& id) {
   return std::ranges::count(scenario.variants, variant->title, &Variant::title) == 1 ? variant->title : "";
 }
 
+std::string measure_title(const Measure& measure) {
+  const Metric* metric = metric_of(measure);
+  if (metric == nullptr || measure.is_quotient || measure.name != measure_in_words(measure.text) ||
+      has_plural_head(measure.name))
+    return measure.name;
+  // The caption of a total that has a plural names what is counted.
+  const Caption caption = caption_of(*metric);
+  if (caption.aggregation != Aggregation::total || caption.text.find('~') == std::string_view::npos)
+    return measure.name;
+  const MeasureWords words = split_measure(measure.text);
+  return caption_text(*metric, words.statistic.value_or(""), words.of.value_or(""), false) +
+         (words.during ? fmt::format(" during {}", *words.during) : "");
+}
+
 std::string singular_name(const Measure& measure) {
   // "The mean" does not say what was measured.
   if (measure.name == "mean" && measure.text.starts_with("mean ")) return measure_in_words(measure.text);
   if (measure.name.starts_with("stddev ") && measure.given_name.empty())
     return "standard deviation of the" + measure.name.substr(measure.name.find(' '));
-  std::string name = measure.name + " ";
-  const std::size_t head_end = std::min({name.find(" of "), name.find(" per "), name.find(" during ")});
-  const std::size_t plural = name.find("s ");
-  const bool is_plural = plural < head_end && plural > 0 && name[plural - 1] != 's';
-  if (!is_plural || (measure.unit != MetricUnit::count && !measure.is_quotient)) return measure.name;
+  std::string name = measure_title(measure);
+  if (!has_plural_head(name) || measure.unit == MetricUnit::duration || measure.unit == MetricUnit::rate) return name;
   const std::string first = name.substr(0, name.find(' '));
   const bool is_statistic = read_statistic(first).has_value();
-  name.pop_back();
-  return name.insert(is_statistic && first.size() < name.size() ? first.size() + 1 : 0, "number of ");
+  return name.insert(is_statistic && first.size() < name.size() ? first.size() + 1 : 0,
+                     measure.unit == MetricUnit::percent ? "share of " : "number of ");
+}
+
+std::string factor_name(const Dimension& factor) {
+  if (factor.is_named || !read_statistic(factor.name)) return factor.name;
+  return factor.path.substr(factor.path.rfind('.', factor.path.rfind('.') - 1) + 1);
+}
+
+std::string level_phrase(const Experiment& experiment, std::size_t level) {
+  std::string label = experiment.levels[level].label();
+  if (experiment.factors.size() != 1) return label;
+  const Dimension& factor = experiment.factors.front();
+  const bool is_bare = factor.path != "variant" && factor.path != "scenario" && label == value_with_unit(factor, level);
+  return is_bare ? factor_name(factor) + " " + label : label;
 }
 
 std::string listed(std::vector<std::string> items, std::size_t most) {
@@ -76,15 +111,9 @@ std::string qualified_value_text(MetricUnit unit, const LevelFigures& level) {
   return failed < kNoticeableShare ? text : fmt::format("{} without the {} that failed", text, percent_text(failed));
 }
 
-std::string Phrases::factor(std::size_t index) const {
-  const auto& [path, name, values] = experiment.factors[index];
-  // "mean" alone would read as a statistic of the measure: use "service_time.mean".
-  return read_statistic(name) ? path.substr(path.rfind('.', path.rfind('.') - 1) + 1) : name;
-}
-
 std::string Phrases::value(std::size_t index, std::size_t value) const {
   const Dimension& dimension = experiment.factors[index];
-  const std::string& text = dimension.values[value];
+  const std::string text = value_with_unit(dimension, value);
   if (dimension.path == "variant") {
     const std::string title = variant_title(experiment.levels.front().scenario, text);
     return fmt::format("“{}”", title.empty() ? text : title);
@@ -95,7 +124,7 @@ std::string Phrases::value(std::size_t index, std::size_t value) const {
 
 std::string Phrases::setting(std::size_t index, std::size_t position) const {
   if (effects.design.axes[index].role == factorial::Role::variant) return value(index, position);
-  return fmt::format("{} {}", factor(index), experiment.factors[index].values[position]);
+  return fmt::format("{} {}", factor(index), value_with_unit(experiment.factors[index], position));
 }
 
 std::string Phrases::term(const factorial::Term& term) const {
@@ -124,6 +153,19 @@ std::string Phrases::change(const factorial::Contrast& contrast) const {
   if (contrast.sign == 0) return "no " + std::string(comparative(1));
   return fmt::format("{} {}", is_multiple(contrast) ? multiple_text(contrast) + " times" : amount(contrast),
                      comparative(contrast.sign));
+}
+
+std::string_view Phrases::doubt(const factorial::Contrast& contrast) {
+  return contrast.tested_direction() != 0 ? kNegligibleText : "within noise";
+}
+
+std::string Phrases::influence(std::size_t index) const {
+  const factorial::Contrast effect = effects.main_effect(index);
+  if (effect.sign == 0 || effect.is_small) return factor(index);
+  const std::vector<std::size_t>& ranking = effects.breakdown(index).rankings.front();
+  return fmt::format("{} (on average {} with {} than with {}{})", factor(index), change(effect),
+                     value(index, ranking.front()), value(index, ranking.back()),
+                     effects.matters(index) ? "" : ", unconfirmed");
 }
 
 std::string Phrases::means(const factorial::Contrast& contrast) const {

@@ -10,18 +10,6 @@ namespace orrery::experiment::wording {
 
 namespace {
 
-// "workers (62% lower with 8 than with 2)"
-std::string influence(const Phrases& say, std::size_t factor) {
-  const factorial::Breakdown& overall = say.effects.breakdown(factor);
-  const std::vector<std::size_t>& ranking = overall.rankings.front();
-  if (ranking.size() < 2) return say.factor(factor);
-  const factorial::Contrast contrast = overall.contrast(ranking.front(), ranking.back(), 0);
-  if (contrast.sign == 0) return say.factor(factor);
-  return fmt::format("{} (on average {} with {} than with {}{})", say.factor(factor), say.change(contrast),
-                     say.value(factor, ranking.front()), say.value(factor, ranking.back()),
-                     say.effects.matters(factor) ? "" : ", unconfirmed");
-}
-
 // A level must not win by leaving out its failed requests, unless all do.
 std::string best_level(const Phrases& say) {
   const std::vector<std::size_t> ranked = best_levels(say.measure, say.levels);
@@ -31,6 +19,13 @@ std::string best_level(const Phrases& say) {
   return fmt::format("the {} observed{} is {}, with {}", Phrases::superlative(say.effects.design.better),
                      best == ranked.begin() ? "" : " where few requests fail", say.level_value(*best),
                      say.experiment.levels[*best].label());
+}
+
+std::string range_of_levels(const Phrases& say) {
+  const std::vector<std::size_t> ranked = ranked_levels(say.levels);
+  return fmt::format("it ranges from {} ({}) to {} ({})", say.level_value(ranked.front()),
+                     say.experiment.levels[ranked.front()].label(), say.level_value(ranked.back()),
+                     say.experiment.levels[ranked.back()].label());
 }
 
 // With few seeds, even the largest effect can fail its test. A ranking without it would mislead.
@@ -43,26 +38,33 @@ Sentences many_factor_sentences(const Phrases& say) {
   std::vector<std::size_t> factors;
   for (const factorial::Term& term : say.effects.terms)
     for (const std::size_t factor : term.factors)
-      if (is_ranked(term) && std::ranges::count(factors, factor) == 0) factors.push_back(factor);
+      if (is_ranked(term) && !say.effects.is_negligible(term) && std::ranges::count(factors, factor) == 0)
+        factors.push_back(factor);
   if (factors.empty()) return {};
+  std::ranges::stable_sort(factors, std::greater(), [&](std::size_t factor) { return say.effects.size(factor); });
   const bool is_confirmed = std::ranges::any_of(factors, [&](std::size_t one) { return say.effects.matters(one); });
   return {fmt::format("{} {} depends most on {}{}; {}.",
                       is_confirmed ? "The" : "Too few runs to confirm any effect; in these runs the", say.subject(),
-                      influence(say, factors[0]), factors.size() > 1 ? ", then on " + influence(say, factors[1]) : "",
-                      best_level(say))};
+                      say.influence(factors[0]), factors.size() > 1 ? ", then on " + say.influence(factors[1]) : "",
+                      say.effects.design.has_direction ? best_level(say) : range_of_levels(say))};
 }
 
 void add_ranking(Sentences& sentences, const Phrases& say) {
   if (std::ranges::none_of(say.effects.terms, &factorial::Term::is_detected)) return;
-  std::vector<std::string> ranked, idle;
+  std::vector<std::string> ranked, idle, negligible;
   for (const factorial::Term& term : say.effects.terms) {
+    if (say.effects.is_negligible(term)) {
+      if (term.factors.size() == 1) negligible.push_back(say.term(term));
+      continue;
+    }
     if (is_ranked(term))
       ranked.push_back(fmt::format("{}{} ({}{}{})", term.factors.size() > 1 ? "the interaction " : "", say.term(term),
                                    percent_text(term.share), ranked.empty() ? " of the variation" : "",
                                    term.is_detected() ? "" : ", unconfirmed"));
     if (term.factors.size() == 1 && !say.effects.matters(term.factors.front())) idle.push_back(say.term(term));
   }
-  sentences.push_back(fmt::format("Effects by size: {}.", listed(ranked, 6)));
+  if (!ranked.empty()) sentences.push_back(fmt::format("Effects by size: {}.", listed(ranked, 6)));
+  if (!negligible.empty()) sentences.push_back(fmt::format("The effect of {} is negligible.", listed(negligible)));
   if (!idle.empty())
     sentences.push_back(say.effects.seeds < kEnoughSeeds
                             ? fmt::format("These few seeds confirm no effect of {}.", listed(idle))
@@ -92,7 +94,14 @@ void add_other_reversals(Sentences& sentences, const Phrases& say, const factori
 }  // namespace
 
 Sentences study_sentences(const Phrases& phrases) {
-  const factorial::Breakdown* focus = focus_of(phrases.effects);
+  const factorial::Effects& effects = phrases.effects;
+  const auto is_negligible = [&](std::size_t factor) { return effects.is_negligible(factor); };
+  if (!effects.largest() && std::ranges::any_of(effects.factors, is_negligible)) return {};
+  const factorial::Breakdown* focus = focus_of(effects);
+  // To compare three or more designs across another factor is to name a leader, which needs a good direction.
+  if (focus != nullptr && focus->by && !effects.design.has_direction && effects.matters(focus->factor) &&
+      effects.design.axes[focus->factor].order.size() > 2)
+    focus = nullptr;
   Sentences sentences;
   if (focus == nullptr)
     sentences = many_factor_sentences(phrases);
@@ -100,7 +109,7 @@ Sentences study_sentences(const Phrases& phrases) {
     sentences = two_factor_sentences(phrases, focus->factor, *focus->by);
   else
     sentences = one_factor_sentences(phrases, *focus);
-  if (!sentences.empty() && phrases.effects.factors.size() > 1) {
+  if (!sentences.empty() && effects.factors.size() > 1) {
     add_other_reversals(sentences, phrases, focus);
     add_ranking(sentences, phrases);
   }

@@ -83,14 +83,25 @@ class TwoFactors {
     return listed(names);
   }
 
+  // Another factor comes first if its effect is larger, as that of the load often is.
+  std::string larger_effect() const {
+    const std::optional<std::size_t> largest = say_.effects.largest();
+    if (!largest || largest == breakdown_.factor || say_.effects.main_effect(*largest).is_small) return {};
+    return say_.influence(*largest);
+  }
+
+  // The subject of the verb that follows.
   std::string opening() const {
     std::vector<std::string> others;
     for (const std::size_t factor : say_.effects.factors)
       if (factor != breakdown_.factor && factor != by_) others.push_back(say_.factor(factor));
     const bool omits =
         std::ranges::any_of(say_.levels, [](const LevelFigures& one) { return one.left_out >= kNoticeableShare; });
-    return (others.empty() ? "The " : fmt::format("Averaged over {}, the ", listed(others))) + say_.subject() +
-           (omits ? " (without failed requests)" : "");
+    const std::string subject = say_.subject() + (omits ? " (without failed requests)" : "");
+    if (const std::string larger = larger_effect(); !larger.empty())
+      return fmt::format("The {} depends most on {}{}", subject, larger,
+                         others.empty() ? ", and" : fmt::format("; averaged over {}, it", listed(others)));
+    return (others.empty() ? "The " : fmt::format("Averaged over {}, the ", listed(others))) + subject;
   }
 
   // The steps with the largest gap on each side of the reversal.
@@ -125,7 +136,7 @@ class TwoFactors {
     std::vector<std::string> leads;
     for (const Leader& one : leaders_of(breakdown_, confirmed))
       leads.push_back(fmt::format("with {} at {}{}", leads.empty() ? setting(one.value) : name(one.value),
-                                  places(one.steps, leads.empty()), is_clear(one) ? "" : " (within noise)"));
+                                  places(one.steps, leads.empty()), doubt_of(one)));
     const std::string text = fmt::format("{} is {} {}", opening(), Phrases::superlative(better_), listed(leads));
     if (breakdown_.reversals.empty()) return {text + "."};
     const Reversal one = largest_of(confirmed);
@@ -137,29 +148,29 @@ class TwoFactors {
             means(one.value, one.other)};
   }
 
-  // Whether it is significantly better than the runner-up at some step.
-  bool is_clear(const Leader& leader) const {
-    return std::ranges::any_of(leader.steps, [&](std::size_t step) {
+  // Empty if it is clearly better than the runner-up at some step.
+  std::string doubt_of(const Leader& leader) const {
+    Contrast lead;
+    for (const std::size_t step : leader.steps) {
       const std::vector<std::size_t>& ranking = breakdown_.rankings[step];
-      if (ranking.size() < 2) return true;
-      const bool is_tested =
-          breakdown_.gaps.contains({ranking[0], ranking[1]}) || breakdown_.gaps.contains({ranking[1], ranking[0]});
-      return is_tested && breakdown_.contrast(ranking[0], ranking[1], step).direction() == better_;
-    });
+      if (ranking.size() < 2) return {};
+      if (breakdown_.gaps.contains({ranking[0], ranking[1]}) || breakdown_.gaps.contains({ranking[1], ranking[0]}))
+        lead = breakdown_.contrast(ranking[0], ranking[1], step);
+      if (lead.direction() == better_) return {};
+    }
+    return fmt::format(" ({})", Phrases::doubt(lead));
   }
 
   Steps wins(const Gap& gap) const {
     return steps_where(gap, [&](const Contrast& step) { return step.direction() == better_; });
   }
 
-  // First a value that the leader beats: the baseline if possible, or else the worst. Then the best of the rest.
+  // First the worst value that the leader beats, and then the best of the rest.
   std::vector<std::size_t> rivals(std::size_t leader) const {
     std::vector<std::size_t> others(ranking_.rbegin(), ranking_.rend());
     std::erase(others, leader);
-    const std::size_t first = std::ranges::max(others, {}, [&](std::size_t value) {
-      return std::pair(!wins(breakdown_.gap(leader, value)).empty(),
-                       value == say_.effects.design.axes[breakdown_.factor].baseline);
-    });
+    const std::size_t first =
+        std::ranges::max(others, {}, [&](std::size_t value) { return !wins(breakdown_.gap(leader, value)).empty(); });
     std::erase(others, first);
     return others.empty() ? std::vector{first} : std::vector{first, others.back()};
   }
@@ -169,13 +180,15 @@ class TwoFactors {
     const Contrast& contrast = gap.steps[step];
     if (contrast.sign == -better_) return "none at " + place(step);
     const bool is_unsure = contrast.direction() == 0 && contrast.sign != 0;
-    return fmt::format("{} at {}{}", say_.amount(contrast), place(step), is_unsure ? " (within noise)" : "");
+    return fmt::format("{} at {}{}", say_.amount(contrast), place(step),
+                       is_unsure ? fmt::format(" ({})", Phrases::doubt(contrast)) : "");
   }
 
   // What the leader's gap does: "grows from 12% at 200/s to 70% at 800/s".
   std::string course(const Gap& gap) const {
     if (std::ranges::all_of(gap.steps, &Contrast::is_identical)) return "is 0";
-    if (wins(gap).empty()) return "is within noise";
+    if (wins(gap).empty())
+      return std::ranges::all_of(gap.steps, &Contrast::is_small) ? "is negligible" : "is within noise";
     const Steps leads = steps_where(gap, [&](const Contrast& one) { return one.has_size() && one.sign == better_; });
     if (leads.empty()) return "lies in the runs that give \"never\"";
     const auto size = [&](std::size_t step) {
@@ -233,9 +246,9 @@ class TwoFactors {
                        setting(value), say_.number(first.other_mean), say_.number(last.other_mean), name(other));
   }
 
-  // The steps at which the gap is lowest and highest, in their order, without those at which it is 0.
+  // The steps at which the gap is lowest and highest, in their order, without those at which it is negligible.
   static Steps span_of(const Gap& gap) {
-    Steps seen = steps_where(gap, [](const Contrast& step) { return step.sign != 0; });
+    Steps seen = steps_where(gap, [](const Contrast& step) { return step.sign != 0 && !step.is_small; });
     if (seen.size() < 2) return seen;
     const auto [low, high] = std::ranges::minmax(
         seen, {}, [&](std::size_t step) { return std::pair(gap.steps[step].sign, gap.steps[step].effect.value); });
@@ -263,10 +276,14 @@ class TwoFactors {
       return std::ranges::all_of(one.second.steps, &Contrast::is_identical);
     };
     if (std::ranges::all_of(breakdown_.gaps, is_identical))
-      return fmt::format("The {} is identical for all values of {}, at {}.", say_.subject(), factor,
-                         places(axis_.order));
+      return fmt::format("{} is identical for all values of {}, at {}.", opening(), factor, places(axis_.order));
+    if (say_.effects.is_negligible(breakdown_.factor))
+      return fmt::format("{} is practically the same for all values of {}.", opening(), factor);
     if (say_.effects.matters(breakdown_.factor))
       return fmt::format("{} depends on {}{}, but no single gap is significant.", opening(), factor, observed());
+    if (!larger_effect().empty())
+      return fmt::format("{} shows no effect of {}{}{}.", opening(), factor,
+                         say_.effects.seeds < kEnoughSeeds ? " that these few seeds confirm" : "", observed());
     if (say_.effects.seeds < kEnoughSeeds)
       return fmt::format("Too few runs to tell whether the {} depends on {}{}.", say_.subject(), factor, observed());
     return fmt::format("No effect of {} on the {} was detected at any value of {}{}.", factor, say_.subject(),

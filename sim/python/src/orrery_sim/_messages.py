@@ -14,6 +14,11 @@ DIAGNOSTIC = re.compile(r"(?P<source>.*?)(?::(?P<line>\d+))?(?::(?P<column>\d+))
 KEY_OF_OPTION = {"--measure": "measures", "--variant": "variant"}
 
 
+def path_of(key: object) -> object:
+    """The key of a factor may go on with a name: "system.api.workers as pool size"."""
+    return key.partition(" as ")[0] if isinstance(key, str) else key
+
+
 class Sources:
     """The dictionaries that one command was given."""
 
@@ -26,10 +31,10 @@ class Sources:
         for path in document.key_paths.values():
             match path:
                 case ("set", setting) | ("vary", _, setting):
-                    self._origins[setting] = document.name, path
+                    self._origins[path_of(setting)] = document.name, path
 
     def add_settings(self, name: str, settings: Settings | None) -> None:
-        self._origins.update({setting: (name, (setting,)) for setting, _ in entries(name, settings)})
+        self._origins.update({path_of(setting): (name, (setting,)) for setting, _ in entries(name, settings)})
 
     def add_options(self, name: str, experiment: Settings, given: list[str]) -> None:
         self._origins.update({option: (name, (key,)) for option, key in KEY_OF_OPTION.items()
