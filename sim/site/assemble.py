@@ -1,4 +1,4 @@
-"""Assembles build/site from the WebAssembly module, the page, the manual, the licences and the sources that the LGPL requires.
+"""Assembles build/site from the WebAssembly module, the page, the manual, the licences and the LGPL's sources.
 
 Usage: assemble.py ORRERY_TOOLS [FOLDER], which receives a copy. `./orrery site` builds both programs and calls it.
 """
