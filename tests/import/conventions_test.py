@@ -71,6 +71,11 @@ class OneClientSpanIsOneCall(Case):
         self.check(read([WEB, changed(CALL, name="POST", tags=address | {"server.port": 80}),
                          changed(cart, tags=RPC | address)]), ONE_CALL)
 
+    def test_lost_context_behind_an_ip_address(self):
+        call = changed(CALL, name="GET", tags={"url.full": "http://192.0.2.1/items/17"})
+        cart = changed(CART, trace=2, parent=0, name="GET /items/:item", tags={})
+        self.check(read([WEB, call, cart]), ["web: GET /cart", ">cart: GET /items/:item"])
+
     def test_a_request_that_overlaps_by_chance_gives_no_other_name(self):
         call = changed(CALL, tags=RPC | {"server.address": "partner"})
         found = read([WEB, call, changed(CART, trace=2, parent=0)], [WEB, call], [WEB, call])
@@ -123,6 +128,12 @@ class Identity(Case):
     def test_hosts_that_get_one_placeholder_are_counted(self):
         found = read([WEB, *(client(i, "GET", {"server.address": host}) for i, host in ((2, "zqx"), (3, "xqz")))])
         self.assertEqual((found.counted["web", "{id}", "GET"], found.counts["merged_addresses"]), (2, 2))
+
+    def test_databases_whose_hosts_get_one_placeholder_stay_apart(self):
+        found = read([WEB, *(client(i, "SELECT", {"db.system.name": "mysql", "server.address": host})
+                             for i, host in ((2, "zqx"), (3, "xqz")))])
+        self.assertEqual(([call.service for call in found.calls[1:]], found.counts["merged_addresses"]),
+                         (["{id} (1)", "{id} (2)"], 0))
 
     def test_a_grpc_target_names_its_server(self):
         for target in ("zk://zookeeper:2181/stock", "dns:///stock:50051", "dns://192.0.2.1/stock:80", "dns:stock:80",

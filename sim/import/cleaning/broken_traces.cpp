@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "import/cleaning/calls.h"
+#include "text/words.h"
 
 namespace orrery::tracing::cleaning {
 
@@ -45,18 +46,24 @@ Index find_enclosing(const Calls& calls, const std::vector<Index>& candidates, I
   return best;
 }
 
+// Equal for a caller's "GET /items/{id}" and its callee's "GET /items/:item". 0 for a generic name.
+Key route_of(const Call& call, const TextTable& texts) {
+  if (call.name_source == NameSource::generic) return 0;
+  Key key = 0;
+  for (const std::string_view segment : parts_between(texts[call.operation], "/"))
+    key = key_of({key, segment.find_first_of("{:<[*") == 0 ? 0 : hash64(segment)});
+  return key;
+}
+
 // A callee without spans can be another name of a service that loses the context. It is, if most calls to it enclose a
 // trace that starts at that service with the same operation or address.
-void find_other_names(Calls& calls) {
+void find_other_names(Calls& calls, const TextTable& texts) {
   Counts traced, unanswered, enclosing, votes;
   for (const Call& call : calls)
     if (call.callee != Callee::unseen) traced.add(call.service);
   const auto is_candidate = [&](const Call& call) { return call.is_unanswered() && traced[call.service] == 0; };
-  const auto operation_of = [](const Call& call) -> Key {
-    return call.name_source == NameSource::generic ? 0 : call.operation;
-  };
   const Groups by_operation =
-      group_by_start(calls, [&](const Call& call) { return is_candidate(call) ? operation_of(call) : 0; });
+      group_by_start(calls, [&](const Call& call) { return is_candidate(call) ? route_of(call, texts) : 0; });
   const Groups by_address =
       group_by_start(calls, [&](const Call& call) -> Key { return is_candidate(call) ? call.address : 0; });
   for (const Call& call : calls)
@@ -65,15 +72,18 @@ void find_other_names(Calls& calls) {
   for (Index i = 0; i < calls.size(); ++i) {
     const Call& root = calls[i];
     if (!root.is_root() || root.callee != Callee::server) continue;
-    const auto suits = [&](const Call& call) {
-      return calls[call.parent].service != root.service &&
-             enclosing[key_of({call.trace, Key(call.at_caller.start), root.service})] == 0;
+    // A call votes once for each service.
+    const auto vote_of = [&](const Call& call) {
+      return key_of({call.parent, Key(call.at_caller.start), Key(call.at_caller.end), root.service});
     };
-    Index found = find_enclosing(calls, by_operation[operation_of(root)], i, suits);
+    const auto suits = [&](const Call& call) {
+      return calls[call.parent].service != root.service && enclosing[vote_of(call)] == 0;
+    };
+    Index found = find_enclosing(calls, by_operation[route_of(root, texts)], i, suits);
     if (found == kNone) found = find_enclosing(calls, by_address[root.address], i, suits);
     if (found == kNone) continue;
     const Call& call = calls[found];
-    enclosing.add(key_of({call.trace, Key(call.at_caller.start), root.service}));
+    enclosing.add(vote_of(call));
     if (2 * votes.add(key_of({call.service, root.service})) > unanswered[call.service])
       services.set(call.service, root.service);
   }
@@ -144,17 +154,16 @@ void reattach_orphans(Calls& calls) {
 struct EntryCounts {
   Counts called, entered, intact;
   Counts served;      // by service only
-  Counts unanswered;  // by the name of the operation, and by that name with the caller
+  Counts unanswered;  // by route, and by route and caller
 };
 
-EntryCounts count_entries(const Calls& calls) {
+EntryCounts count_entries(const Calls& calls, const TextTable& texts) {
   EntryCounts counts;
   for (const Call& call : calls) {
     if (call.left_out) continue;
     if (call.callee == Callee::server) counts.served.add(call.service);
-    if (call.is_unanswered() && call.name_source != NameSource::generic)
-      for (const Key key : {Key{call.operation}, key_of({call.operation, calls[call.parent].service})})
-        counts.unanswered.add(key);
+    if (const Key route = call.is_unanswered() ? route_of(call, texts) : 0; route != 0)
+      for (const Key key : {route, key_of({route, calls[call.parent].service})}) counts.unanswered.add(key);
     // A browser or a load generator is not a part of the system.
     const bool is_entry = call.parent == kNone || (calls[call.parent].callee == Callee::implied &&
                                                    calls[call.parent].is_root() && !calls[call.parent].is_orphan);
@@ -176,33 +185,33 @@ bool is_outside_traffic(const Call& orphan, const EntryCounts& counts) {
 }
 
 // Other services call the root's service, or call an operation of its name without getting an answer.
-bool may_have_lost_context(const Call& root, const EntryCounts& counts) {
+bool may_have_lost_context(const Call& root, Key route, const EntryCounts& counts) {
   if (root.callee == Callee::implied) return counts.served[root.service] > 0;
   return counts.called[root.service] >= counts.entered[root.service] ||
          (counts.called[root.service] == 0 && root.callee == Callee::server &&
-          counts.unanswered[root.operation] > counts.unanswered[key_of({root.operation, root.service})]);
+          counts.unanswered[route] > counts.unanswered[key_of({route, root.service})]);
 }
 
-void judge_roots(Calls& calls) {
-  const EntryCounts counts = count_entries(calls);
+void judge_roots(Calls& calls, const TextTable& texts) {
+  const EntryCounts counts = count_entries(calls, texts);
   for (Call& call : calls) {
     if (!call.is_root() || call.purpose != Purpose::request) continue;
     if (call.is_orphan && !is_outside_traffic(call, counts))
       call.left_out = Mess::orphans;
     else if (call.is_orphan)
       call.guesses.add(Mess::orphan_entries);
-    else if (may_have_lost_context(call, counts))
+    else if (may_have_lost_context(call, route_of(call, texts), counts))
       call.guesses.add(Mess::inner_entries);
   }
 }
 
 }  // namespace
 
-void repair_traces(Calls& calls) {
-  find_other_names(calls);
+void repair_traces(Calls& calls, const TextTable& texts) {
+  find_other_names(calls, texts);
   join_lost_context(calls);
   reattach_orphans(calls);
-  judge_roots(calls);
+  judge_roots(calls, texts);
 }
 
 }  // namespace orrery::tracing::cleaning

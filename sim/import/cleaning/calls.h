@@ -92,7 +92,7 @@ void separate_kinds(Calls& calls, TextTable& texts);
 // Names a proxy's generic operation after the one that it forwards to.
 void name_forwarded_requests(Calls& calls, TextTable& texts);
 // Reattaches the parts of broken traces, keeps them as entry points, or leaves them out.
-void repair_traces(Calls& calls);
+void repair_traces(Calls& calls, const TextTable& texts);
 // Puts the HTTP method before the name of an operation that has several.
 void separate_methods(Calls& calls, TextTable& texts);
 // Leaves out health checks, telemetry, polls and streams.

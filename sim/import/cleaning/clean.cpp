@@ -125,7 +125,7 @@ Calls cleaned_calls(std::vector<Span> spans, TextTable& texts, Tallies& tallies)
   separate_addresses(calls, vocabulary, texts);
   separate_kinds(calls, texts);
   name_forwarded_requests(calls, texts);
-  repair_traces(calls);
+  repair_traces(calls, texts);
   leave_out_background(calls, texts);
   separate_methods(calls, texts);
   correct_skew(calls, tallies);

@@ -49,7 +49,11 @@ void name_servers(const std::vector<std::vector<Index>>& servers, Calls& calls, 
     const bool names_host = std::ranges::count(servers, host, host_of) == 1 && is_harmless(texts[host], vocabulary);
     const TextId name = texts.add(names_host ? fmt::format("{} at {}", shared, texts[host])
                                              : fmt::format("{} ({})", shared, position + 1));
+    const TextId peer = calls[servers[position].front()].view.peer;
+    const bool has_one_name =
+        std::ranges::all_of(servers[position], [&](Index i) { return calls[i].view.peer == peer; });
     for (const Index i : servers[position]) {
+      if (has_one_name) calls[i].guesses.remove(Mess::merged_addresses);  // the filter had merged the hosts
       calls[i].service = name;
       calls[i].guesses.add(Mess::split_addresses);
     }
@@ -71,11 +75,7 @@ void separate_addresses(Calls& calls, const Vocabulary& vocabulary, TextTable& t
   for (Index i = 0; i < calls.size(); ++i) {
     const Call& call = calls[i];
     const bool is_candidate = call.kind == PeerKind::database || texts[call.service].starts_with(kNamelessPeer);
-    // The filter of personal data has already compared the hosts whose names it has replaced.
-    const bool is_replaced_host =
-        call.view.server.name != 0 && call.view.server.name == call.view.peer && call.service != call.view.peer;
-    if (is_candidate && !is_replaced_host && traced[call.service] == 0 && call.view.server.host != 0)
-      namesakes.add(call.service, i);
+    if (is_candidate && traced[call.service] == 0 && call.view.server.host != 0) namesakes.add(call.service, i);
   }
   for (const std::vector<Index>& members : namesakes.all()) {
     const std::vector<std::vector<Index>> servers = by_server(calls, members);

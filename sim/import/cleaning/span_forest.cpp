@@ -133,7 +133,7 @@ Index find_parent(const std::vector<Span>& spans, const Span& span) {
   if (parent != kNone && (span.kind != SpanKind::consumer || spans[parent].kind == SpanKind::producer)) return parent;
   const Index producer = find_span(spans, span.linked_trace, span.linked_id,
                                    [](const Span& other) { return other.kind == SpanKind::producer ? 1 : 0; });
-  return producer != kNone && !span.is_outgoing() ? producer : parent;
+  return producer != kNone && !span.is_outgoing() && span.purpose != Purpose::settlement ? producer : parent;
 }
 
 }  // namespace

@@ -86,10 +86,14 @@ std::int64_t Tallies::spans_left_out() const {
 }
 
 void Tallies::append_to(std::vector<Tally>& list) const {
-  for (const auto& [mess, key, noun, rest] : kTallyWordings)
-    if (const std::int64_t count = (*this)[mess]; count > 0)
-      list.push_back({key, fmt::format("{} {}{}{}", count, noun, count == 1 ? "" : "s", rest), count, is_left_out(mess),
-                      is_guess(mess), largest_first(names_[static_cast<std::size_t>(mess)])});
+  for (const auto& [mess, key, noun, rest] : kTallyWordings) {
+    const std::int64_t count = (*this)[mess];
+    if (count == 0) continue;
+    const auto& names = names_[static_cast<std::size_t>(mess)];
+    // An inferred kind on which no call rests is only a correction.
+    list.push_back({key, fmt::format("{} {}{}{}", count, noun, count == 1 ? "" : "s", rest), count, is_left_out(mess),
+                    is_guess(mess) && !names.empty(), largest_first(names)});
+  }
 }
 
 std::string call_name(std::string_view caller, std::string_view service, std::string_view operation) {

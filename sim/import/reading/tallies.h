@@ -63,6 +63,7 @@ class Guesses {
  public:
   void add(Mess guess) { bits_ |= bit(guess); }
   void add(Guesses others) { bits_ |= others.bits_; }
+  void remove(Mess guess) { bits_ &= ~bit(guess); }
   bool decide_count() const { return (bits_ & (bit(Mess::reattached) - 1)) != 0; }
   std::vector<Mess> all() const;
 
