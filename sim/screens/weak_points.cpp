@@ -7,6 +7,7 @@ namespace orrery::screens {
 namespace {
 
 std::string weak_cell_id(std::size_t position) { return fmt::format("cell/{}", position); }
+std::string limit_change_id(std::size_t position) { return fmt::format("limit/{}", position); }
 
 // The colour follows the harm. A surprise has its mark and a bold font.
 Shade shade_of_cell(const Json& cell) {
@@ -41,17 +42,28 @@ std::string WeakPoints::status() const {
   return "Click a cell to open its run.";
 }
 
-Part WeakPoints::cell(std::size_t position) {
-  const Json& json = item(member(report_, "cells"), position);
+Part WeakPoints::cell(const Json& json, const std::string& id, const std::string& title) {
   Part cell{.type = Part::Type::cell,
             .text = text_in(json, "label"),
             .shade = shade_of_cell(json),
             .is_strong = member(json, "surprise").is_string(),
-            .id = weak_cell_id(position),
+            .id = id,
             .tip = text_in(json, "text")};
   if (!json.contains("overrides")) return cell;
-  return cell_with(std::move(cell), overrides_in(json), text_in(json, "title"),
+  return cell_with(std::move(cell), overrides_in(json), title,
                    Instant::nanoseconds(static_cast<std::int64_t>(count_in(json, "from_ns"))));
+}
+
+Part WeakPoints::cell(std::size_t position) {
+  const Json& json = item(member(report_, "cells"), position);
+  return cell(json, weak_cell_id(position), text_in(json, "title"));
+}
+
+std::vector<Json> WeakPoints::limit_changes() const {
+  std::vector<Json> all;
+  for (const Json& limit : member(report_, "limits"))
+    for (const Json& change : member(limit, "changes")) all.push_back(change);
+  return all;
 }
 
 Part WeakPoints::matrix() {
@@ -76,7 +88,17 @@ Parts WeakPoints::surprises() {
                      .act = cell(position).act});
     parts.push_back(text(text_in(one, "text")));
   }
-  if (parts.size() == 1) parts.push_back(text("No fault did more harm than the call graph implies."));
+  add_text(parts, text_in(report_, "answer"));
+  const std::vector<Json> changes = limit_changes();
+  for (std::size_t position = 0; position < changes.size(); ++position) {
+    const std::string title = text_in(changes[position], "title"), id = limit_change_id(position);
+    parts.push_back({.type = Part::Type::link,
+                     .text = title,
+                     .is_strong = true,
+                     .id = id,
+                     .act = cell(member(changes[position], "result"), id, title).act});
+    parts.push_back(text(text_in(changes[position], "text")));
+  }
   return parts;
 }
 
@@ -91,13 +113,17 @@ Parts WeakPoints::body() {
 }
 
 Parts WeakPoints::copy_details() {
-  const Json& cells = member(report_, "cells");
   Parts parts;
-  for (std::size_t position = 0; position < cells.size(); ++position) {
-    if (weak_cell_id(position) != shown_copy()) continue;
-    parts.push_back(strong(text_in(cells[position], "text")));
-    add_text(parts, joined_in(cells[position], "details", " "));
-  }
+  const auto describe = [&](const Json& headline, const Json& result) {
+    parts.push_back(strong(text_in(headline, "text")));
+    add_text(parts, joined_in(result, "details", " "));
+  };
+  const Json& cells = member(report_, "cells");
+  for (std::size_t position = 0; position < cells.size(); ++position)
+    if (weak_cell_id(position) == shown_copy()) describe(cells[position], cells[position]);
+  const std::vector<Json> changes = limit_changes();
+  for (std::size_t position = 0; position < changes.size(); ++position)
+    if (limit_change_id(position) == shown_copy()) describe(changes[position], member(changes[position], "result"));
   return parts;
 }
 

@@ -19,7 +19,10 @@ class WeakPoints final : public SearchScreen {
   Parts introduction() override;
   std::string start_label() const override { return "Find weak points"; }
 
+  Part cell(const Json& json, const std::string& id, const std::string& title);
   Part cell(std::size_t position);
+  // The changes of all assumed limits.
+  std::vector<Json> limit_changes() const;
   Part matrix();
   Parts surprises();
 

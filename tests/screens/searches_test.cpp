@@ -37,6 +37,27 @@ TEST_CASE("a weak point opens its run as a copy, and the matrix stays") {
   CHECK_FALSE(one.analysis.is_running());
 }
 
+TEST_CASE("a weak point that needs another value of an assumed limit opens its run with that value") {
+  FrontEnd one(R"(orrery: 1
+title: A guessed timeout
+run_for: 1s
+call_defaults: { timeout: none }  # assumed
+system:
+  user: { kind: client, arrivals: constant rate=20/s, calls: { api: {} } }
+  api: { kind: service, workers: unlimited, service_time: 8ms }
+)");
+  one.open(Analysis::Tab::weak_points);
+  one.finish_jobs();
+  CHECK_THAT(one.words(),
+             Catch::Contains("depends on 1 assumed limit: call_defaults.timeout") && !Catch::Contains("did more harm"));
+  CHECK(one.part("limit/0").text == "api slow, if call_defaults.timeout is 50ms");
+  one.act("limit/0");
+  const auto copy = one.take<OpenCopy>();
+  CHECK_THAT(copy.source.text, Catch::Contains("timeout: 50ms") && Catch::Contains("slow: api"));
+  one.show_copy(copy);
+  CHECK_THAT(one.analysis.view().foot.at(0).text, Catch::StartsWith("If call_defaults.timeout is 50ms"));
+}
+
 TEST_CASE("a search for a failure checks the user's expectations, unless it is told not to", "[slow]") {
   FrontEnd one(kTwoInstances + "expect: [{ metric: success_rate, at_least: 99% }]\n");
   one.open(Analysis::Tab::random_faults);

@@ -115,6 +115,21 @@ struct Cell {
   bool is_undecided() const { return has_few_requests && effect.is_harmless(); }
 };
 
+// With another value of an assumed limit, a cell becomes a weak point, or is no longer one.
+struct LimitChange {
+  std::size_t cell = 0;  // in Report::cells
+  std::string value;     // as for --set
+  Cell result;           // its overrides begin with that value
+
+  bool adds_weak_point() const { return result.surprise != Surprise::none; }
+};
+
+struct AssumedLimit {
+  std::string path, value;                // as for --set
+  std::vector<LimitChange> changes = {};  // at most one that adds a weak point, and one that removes one
+  bool is_settled = false;                // it has a change, or it was tried with every fault
+};
+
 struct Report {
   std::string scenario, variant;
   std::uint64_t seed = 1;
@@ -124,6 +139,7 @@ struct Report {
   std::size_t runs = 0, planned = 0;
   bool is_cut_short = false;
   explain::Assumptions assumed = {};  // those on the path of the worst result come first
+  std::vector<AssumedLimit> limits = {};  // in the order of the file
 };
 
 }  // namespace orrery::weak_points

@@ -68,6 +68,17 @@ Json cell_json(const Cell& cell, bool is_healthy) {
   return json;
 }
 
+Json limit_json(const AssumedLimit& limit, bool is_healthy) {
+  Json json{{"path", limit.path}, {"value", limit.value}, {"settled", limit.is_settled}, {"changes", Json::array()}};
+  for (const LimitChange& change : limit.changes)
+    json["changes"].push_back({{"value", change.value},
+                               {"cell", change.cell},
+                               {"title", title_of(limit, change)},
+                               {"text", sentence_of(limit, change)},
+                               {"result", cell_json(change.result, is_healthy)}});
+  return json;
+}
+
 }  // namespace
 
 std::vector<std::vector<std::size_t>> rows_of(const Report& report) {
@@ -85,8 +96,10 @@ Json report_json(const Report& report) {
             {"planned", report.planned},    {"cut_short", report.is_cut_short},
             {"healthy", report.is_healthy}, {"summary", summary_of(report)},
             {"notes", report.notes},        {"legend", kLegend}};
+  json["answer"] = answer_of(report);
   json["assumed"] = explain::assumptions_json(report.assumed);
-  for (const char* list : {"weak_points", "columns", "rows", "cells"}) json[list] = Json::array();
+  for (const char* list : {"limits", "weak_points", "columns", "rows", "cells"}) json[list] = Json::array();
+  for (const AssumedLimit& limit : report.limits) json["limits"].push_back(limit_json(limit, report.is_healthy));
   for (const auto& [cell, text] : headlines_of(report)) json["weak_points"].push_back({{"cell", cell}, {"text", text}});
   for (const Stress stress : kGroupStresses) json["columns"].push_back(column_title(stress));
   for (const std::vector<std::size_t>& row : rows_of(report))

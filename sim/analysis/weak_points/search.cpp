@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/weak_points/assumed.h"
 #include "analysis/weak_points/judgement.h"
 #include "analysis/weak_points/wording.h"
 #include "run/child_process.h"
@@ -20,6 +21,8 @@ namespace {
 constexpr std::int64_t kProlongation = 4;
 // A fault that meets too few requests is prolonged at most so many times.
 constexpr int kLargerSamplesMax = 3;
+// The assumed limits get so many times the runs of the matrix, but no fewer than this.
+constexpr std::size_t kLimitRunsFactor = 4, kLimitRunsMin = 500;
 constexpr std::string_view kLimitNote =
     "To save time, some faults were not tried for longer, or followed to their recovery.";
 
@@ -60,47 +63,14 @@ std::string why_pointless(const Scenario& scenario) {
   return why;
 }
 
-explain::Assumptions ranked_for(const Cell& cell, const explain::Assumptions& all, const SystemGraph& system) {
-  const std::vector<HarmedOperation>& operations = cell.effect.operations;
-  findings::GroupSet clients, hit;
-  for (const GroupSpec& group : system.groups()) {
-    if (operations.empty() ? group.kind->has_operations
-                           : std::ranges::count(operations, group.name, &HarmedOperation::client) > 0)
-      clients.insert(&group);
-    if (group.name == cell.target && cell.stress != Stress::zone_lost) hit.insert(&group);
-  }
-  return explain::ranked_by_path(all, system, clients, hit);
-}
-
-// That of the first headline, or else the one with the worst outcome; nullptr if no fault did harm.
-const Cell* leading_cell(const Report& report) {
-  if (const auto headlines = headlines_of(report); !headlines.empty()) return &report.cells[headlines.front().cell];
-  const Cell* worst = nullptr;
-  for (const Cell& cell : report.cells)
-    if (!cell.effect.is_harmless() && (worst == nullptr || cell.effect.severity() < worst->effect.severity()))
-      worst = &cell;
-  return worst;
-}
-
-void add_assumptions(Report& report, const Scenario& scenario) {
-  report.assumed = explain::assumptions_of(scenario);
-  if (report.assumed.empty()) return;
-  const SystemGraph& system = system_of(scenario.groups.front().values);
-  for (Cell& cell : report.cells) cell.assumed = explain::assumed_path_note(ranked_for(cell, report.assumed, system));
-  const Cell* leading = leading_cell(report);
-  if (leading != nullptr) report.assumed = ranked_for(*leading, report.assumed, system);
-  report.notes.push_back(
-      explain::assumptions_note(report.assumed, leading != nullptr ? fmt::format("\"{}\"", title_of(*leading)) : ""));
-}
-
 class Search {
  public:
-  Search(const ParsedScenario& parsed, const Scenario& scenario, const Request& request)
+  Search(const ParsedScenario& parsed, const Scenario& scenario, const Request& request, std::vector<Probe> probes)
       : parsed_(parsed),
         scenario_(scenario),
         request_(request),
         report_{scenario.name, scenario.variant, request.seed.value_or(scenario.seed)} {
-    for (Probe& probe : probes_of(scenario)) {
+    for (Probe& probe : probes) {
       report_.cells.push_back(probe.cell);
       inquiries_.push_back({std::move(probe)});
     }
@@ -111,13 +81,19 @@ class Search {
   tl::expected<Report, RunError> run() {
     report_.planned = inquiries_.size() + 1;
     tell_progress();
-    run_pilot();
-    if (!error_ && !is_cancelled()) run_survey();
-    while (!error_ && !is_cancelled() && std::ranges::any_of(report_.cells, is_open)) run_round();
+    const Result pilot = run_pilot();
+    std::optional<Observation> usual;
+    if (pilot) {
+      usual = observation_of(scenario_, *pilot);
+      run_cells(scale_of(scenario_, *usual));
+    } else {
+      error_ = pilot.error();
+    }
     if (!error_ && !is_cancelled() && report_.is_healthy) run_whole_length();
     if (error_ && !is_cancelled()) return tl::unexpected(*error_);
     report_.is_cut_short = std::ranges::any_of(report_.cells, is_open);
     add_assumptions(report_, scenario_);
+    if (usual && !report_.is_cut_short && !report_.limits.empty()) run_limits(*usual);
     return report_;
   }
 
@@ -180,18 +156,76 @@ class Search {
     });
   }
 
-  void run_pilot() {
+  Result run_pilot() {
     const Trial pilot{{{{}, scenario_.run_for, {}}, report_.seed}, {}};
+    Result observed = tl::unexpected(RunError{RunError::Kind::input, "the run was cancelled"});
     const auto take_pilot = [&](std::size_t, Result result) {
       ++report_.runs;
-      if (result)
-        plan(scale_of(scenario_, observation_of(scenario_, *std::move(result))));
-      else
-        error_ = result.error();
+      observed = std::move(result);
       return true;
     };
     launch_all_as<ObservedRun>(1, [&](std::size_t) { return body_of(pilot, true); }, take_pilot,
                                {.is_cancelled = request_.is_cancelled});
+    return observed;
+  }
+
+  void run_cells(const Scale& scale) {
+    plan(scale);
+    if (!is_cancelled()) run_survey();
+    while (!error_ && !is_cancelled() && std::ranges::any_of(report_.cells, is_open)) run_round();
+  }
+
+  // Gives `work` a search of these cells in the scenario with the overrides, unless they are invalid. Its runs count as
+  // runs of this search.
+  void search_with(const moves::Overrides& overrides, std::span<const std::size_t> cells,
+                   const std::function<void(Search&)>& work) {
+    const auto changed = load(overrides);
+    if (!changed) return;
+    const std::vector<Probe> all = probes_of(*changed);
+    std::vector<Probe> probes;
+    for (const std::size_t position : cells) {
+      const Cell& cell = report_.cells[position];
+      const auto same = std::ranges::find_if(all, [&](const Probe& probe) {
+        return probe.cell.target == cell.target && probe.cell.stress == cell.stress;
+      });
+      if (same == all.end()) return;
+      probes.push_back(*same);
+    }
+    const std::size_t runs_before = report_.runs;
+    Request request = request_;
+    request.load.overrides.insert(request.load.overrides.end(), overrides.begin(), overrides.end());
+    request.on_progress = [&](const Report& inner) {
+      report_.runs = runs_before + inner.runs;
+      report_.planned = runs_before + std::max(inner.runs, inner.planned);
+      tell_progress();
+    };
+    Search search(parsed_, *changed, request, std::move(probes));
+    work(search);
+    search.tell_progress();
+  }
+
+  // The trials keep the scale of the matrix, because the normal load does not notice the other values.
+  void run_limits(const Observation& usual) {
+    const std::size_t runs_max = report_.runs + std::max(kLimitRunsMin, kLimitRunsFactor * report_.runs);
+    const auto without_faults = [&](const moves::Overrides& overrides) {
+      std::optional<Tallies> tallies;
+      search_with(overrides, {}, [&](Search& search) {
+        if (Result pilot = search.run_pilot()) tallies = std::move(pilot->tallies);
+      });
+      return tallies;
+    };
+    const auto with_faults = [&](const moves::Overrides& overrides, std::span<const std::size_t> cells) {
+      std::vector<Cell> results;
+      search_with(overrides, cells, [&](Search& search) {
+        search.run_cells(scale_of(scenario_, usual));
+        if (std::ranges::none_of(search.report_.cells, is_open)) results = search.report_.cells;
+      });
+      for (Cell& cell : results) cell.overrides = trials::followed_by(overrides, cell.overrides);
+      return results;
+    };
+    try_assumed_limits(report_, scenario_, usual.tallies,
+                       {without_faults, with_faults, [&] { return !is_cancelled() && report_.runs < runs_max; }});
+    report_.is_cut_short = is_cancelled();
   }
 
   void plan(const Scale& scale) {
@@ -441,7 +475,7 @@ tl::expected<Report, RunError> find_weak_points(const ScenarioText& text, const 
   const ParsedScenario parsed(text);
   const auto scenario = parsed.load(request.load);
   if (!scenario) return tl::unexpected(RunError{RunError::Kind::input, scenario.error().str()});
-  return Search(parsed, *scenario, request).run();
+  return Search(parsed, *scenario, request, probes_of(*scenario)).run();
 }
 
 }  // namespace orrery::weak_points

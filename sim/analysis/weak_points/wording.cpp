@@ -163,6 +163,10 @@ bool survives_outage(const Report& report, const Cell& cell) {
                                                 });
 }
 
+std::string limit_name(const AssumedLimit& limit) {
+  return limit.path.substr(limit.path.starts_with("system.") ? limit.path.find('.') + 1 : 0);
+}
+
 }  // namespace
 
 std::string column_title(Stress stress) {
@@ -286,6 +290,38 @@ std::string summary_of(const Report& report) {
                      tried < report.cells.size() ? fmt::format("{} of ", tried) : "",
                      counted_noun(report.cells.size(), "fault"), surprising, implied, harmless,
                      undecided > 0 ? fmt::format(", {} met too few requests to judge", undecided) : "");
+}
+
+std::string answer_of(const Report& report) {
+  std::vector<std::string> deciding, sentences;
+  for (const AssumedLimit& limit : report.limits)
+    if (!limit.changes.empty()) deciding.push_back(limit_name(limit));
+  const auto open = static_cast<std::size_t>(std::ranges::count(report.limits, false, &AssumedLimit::is_settled));
+  const bool has_weak_point = !headlines_of(report).empty();
+  if (!deciding.empty())
+    sentences.push_back(fmt::format(
+        "{} on {}: {}.", has_weak_point ? "This answer depends" : "No weak point was found, but that depends",
+        counted_noun(deciding.size(), "assumed limit"), brief_list(deciding, "limits")));
+  else if (!has_weak_point)
+    sentences.emplace_back("No fault that was tried did more harm than the call graph implies.");
+  if (deciding.empty() && open < report.limits.size())
+    sentences.push_back(fmt::format("Other values of {} did not change this answer.",
+                                    counted_noun(report.limits.size() - open, "assumed limit")));
+  if (open > 0)
+    sentences.push_back(
+        fmt::format("The search ended before it had tried {} with every fault.",
+                    counted_noun(open, open < report.limits.size() ? "more assumed limit" : "assumed limit")));
+  return fmt::to_string(fmt::join(sentences, " "));
+}
+
+std::string title_of(const AssumedLimit& limit, const LimitChange& change) {
+  return fmt::format("{}, if {} is {}", title_of(change.result), limit_name(limit), change.value);
+}
+
+std::string sentence_of(const AssumedLimit& limit, const LimitChange& change) {
+  return fmt::format(
+      "If {} is {} instead of {}, \"{}\" {}. {}", limit_name(limit), change.value, limit.value, title_of(change.result),
+      change.adds_weak_point() ? "becomes a weak point" : "is no longer a weak point", sentence_of(change.result));
 }
 
 std::string trouble_note(const Observation& baseline) {

@@ -31,6 +31,12 @@ struct Headline {
 std::vector<Headline> headlines_of(const Report& report);
 std::string summary_of(const Report& report);
 
+// Says that there is no weak point, unless there is one, and which assumed limits would change the answer. It is empty
+// for a report with weak points and without assumed limits.
+std::string answer_of(const Report& report);
+std::string title_of(const AssumedLimit& limit, const LimitChange& change);  // "ads hung, if web.workers is 16"
+std::string sentence_of(const AssumedLimit& limit, const LimitChange& change);
+
 // Sentences on a run without faults; empty if it is healthy, or has enough requests of each operation.
 std::string trouble_note(const Observation& baseline);
 std::string coverage_note(const Observation& baseline);

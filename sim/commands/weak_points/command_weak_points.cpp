@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "analysis/weak_points/report_json.h"
@@ -30,7 +31,7 @@ class WeakPointsText {
   std::string str() const {
     std::string head = report_.variant.empty() ? "" : fmt::format("Variant {}.", report_.variant);
     for (const std::string& note : report_.notes) head += fmt::format("{}{}", head.empty() ? "" : " ", note);
-    const std::string top = (head.empty() ? "" : line(head) + "\n") + headlines();
+    const std::string top = (head.empty() ? "" : line(head) + "\n") + headlines() + answer();
     if (options_.quiet) return top + line(summary_of(report_));
     const std::string bottom = "\n" + line(std::string(weak_points::kLegend)) + line(summary_of(report_));
     if (options_.all) return top + matrix(report_.cells.size()) + every_cell() + bottom;
@@ -62,13 +63,37 @@ class WeakPointsText {
 
   std::string headlines() const {
     std::vector<weak_points::Headline> all = headlines_of(report_);
-    if (all.empty()) return line("No fault that was tried did more harm than the call graph implies.") + "\n";
+    if (all.empty()) return {};
     if (!options_.all) all.resize(std::min(all.size(), kHeadlinesMax));
     std::string text;
-    for (const auto& [cell, sentence] : all)
-      text +=
-          fmt::format("{}\n{}", paint_.bold(hanging(sentence, 0, {page().width, true})), command(report_.cells[cell]));
+    for (const auto& [cell, sentence] : all) text += headline(sentence, report_.cells[cell]);
     return text + "\n";
+  }
+
+  std::string headline(const std::string& sentence, const weak_points::Cell& cell) const {
+    return fmt::format("{}\n{}", paint_.bold(hanging(sentence, 0, {page().width, true})), command(cell));
+  }
+
+  std::vector<std::string> limit_changes() const {
+    std::vector<std::string> all;
+    for (const weak_points::AssumedLimit& limit : report_.limits)
+      for (const weak_points::LimitChange& change : limit.changes)
+        all.push_back(headline(sentence_of(limit, change), change.result));
+    return all;
+  }
+
+  // They get the room that the weak points leave, but at least one is shown.
+  std::size_t limit_changes_shown() const {
+    const std::size_t room = kHeadlinesMax - std::min(headlines_of(report_).size(), kHeadlinesMax - 1);
+    return options_.all ? limit_changes().size() : std::min(limit_changes().size(), room);
+  }
+
+  std::string answer() const {
+    const std::string sentences = answer_of(report_);
+    if (sentences.empty()) return {};
+    std::vector<std::string> changes = limit_changes();
+    changes.resize(limit_changes_shown());
+    return fmt::format("{}{}\n", line(sentences), fmt::join(changes, ""));
   }
 
   // The worst rows, in the order of the scenario.
@@ -123,6 +148,7 @@ class WeakPointsText {
       return all > shown ? counted_noun(all - shown, noun) + ", " : "";
     };
     const std::string hidden = more(headlines_of(report_).size(), kHeadlinesMax, "more weak point") +
+                               more(limit_changes().size(), limit_changes_shown(), "more changed result") +
                                more(rows_of(report_).size(), rows_shown, "more row");
     return fmt::format("--all adds {}{}each fault's operations, recovery and command.", hidden,
                        hidden.empty() ? "" : "and ");
