@@ -12,9 +12,18 @@ Objection warning_below_millisecond(Product product, std::string_view name) {
                     fmt::format("the product requires {} to be at least 1ms", name));
 }
 
+bool compacts_by_revision(Product product) { return product.word("auto-compaction-mode") == "revision"; }
+
+// Empty unless the retention is a number of revisions.
+std::string retained_revisions(Product product) {
+  const auto count = read_integer(product.word("auto-compaction-retention"));
+  return count && *count >= 0 ? std::to_string(*count) : "";
+}
+
 }  // namespace
 
-// etcd 3.4.23: embed/config.go (Validate, ElectionTicks), etcdserver/raft.go and server.go, lease/lessor.go.
+// etcd 3.4.23: embed/config.go (Validate, ElectionTicks), embed/etcd.go (parseCompactionRetention), etcdserver/raft.go
+// and server.go, lease/lessor.go. The change log has the fixes of leases: pull requests 17465 and 17425.
 Preset etcd_version(std::string_view name, std::string_view help, std::string_view pre_vote) {
   return {name,
           "etcd",
@@ -24,7 +33,10 @@ Preset etcd_version(std::string_view name, std::string_view help, std::string_vi
            {"heartbeat-interval", "100ms", "ms", "heartbeat"},
            {"pre-vote", pre_vote, "", "pre_vote"},
            {"snapshot-count", "100000", "", "snapshot_after", integer, "0.. 0=100000"},
-           {"unsafe-no-fsync", "false", "", "", boolean}},
+           {"unsafe-no-fsync", "false", "", "", boolean},
+           {"auto-compaction-mode", "periodic", "", "", choice, "periodic|revision"},
+           {"auto-compaction-retention", "0"},
+           without_effect("quota-backend-bytes", "the storage quota is not modelled")},
           {{"election_timeout", "election-timeout",
             [](Product product) {
               const Duration tick = product.duration("heartbeat-interval");
@@ -42,16 +54,23 @@ Preset etcd_version(std::string_view name, std::string_view help, std::string_vi
            {"ticks", "true"},
            {"forwarding", "true"},
            {"random_phase", "true"},
-           {"history", "0"},
+           {"history", "auto-compaction-retention", retained_revisions},
            {"pipeline", "512"}},
           [](Product product) -> Objections {
             return {error_if(product.duration("election-timeout") < product.duration("heartbeat-interval") * 5,
                              "election-timeout,heartbeat-interval",
                              "election-timeout must be at least 5 times heartbeat-interval, as in etcd"),
+                    error_if(compacts_by_revision(product) && retained_revisions(product).empty(),
+                             "auto-compaction-retention", "auto-compaction-retention: expected a number of revisions"),
                     warning_below_millisecond(product, "heartbeat-interval")};
           },
-          {},
-          {{"the shorter first election timeout of a member that starts", "restart rolling-restart rolling-update"}}};
+          {{"auto-compaction-retention", "'auto-compaction-mode: revision', because compaction by age is not modelled",
+            compacts_by_revision}},
+          {{"the shorter first election timeout of a member that starts", "restart rolling-restart rolling-update"},
+           {"a bug of etcd before 3.4.31 and 3.5.13, which can lose leases when the leader's disk stalls",
+            "stall+lease_extended"},
+           {"the interval between compactions (here old revisions are removed continuously)", "",
+            [](Product product) { return retained_revisions(product) != "0"; }}}};
 }
 
 // ZooKeeper 3.8.0: zoo_sample.cfg, ZooKeeperServer, SyncRequestProcessor, Leader, Learner, FastLeaderElection.
@@ -65,7 +84,10 @@ Preset zookeeper_server() {
       {{"tickTime", "2s", "ms", "tick_time", duration, "1ms..1h"},
        {"syncLimit", "5", "", "", integer, "1..1000000"},
        {"snapCount", "100000", "", "snapshot_after", integer, "0..2147483647 0=2 1=2"},
-       {"forceSync", "true", "", "", boolean}},
+       {"forceSync", "true", "", "", boolean},
+       without_effect("initLimit", "a follower may take any time to synchronise"),
+       without_effect("minSessionTimeout", "a session lasts at least 2 ticks, as by default"),
+       without_effect("maxSessionTimeout", "a session lasts at most 20 ticks, as by default")},
       {{"election_timeout", "syncLimit",
         [](Product product) {
           const Duration silence = product.duration("tickTime") * product.integer("syncLimit");
@@ -95,7 +117,10 @@ Preset mongodb() {
       "weaker write concerns are not modelled, and the first election waits for a timeout. `activation_time` "
       "depends on the machine",
       {{"electionTimeoutMillis", "10s", "ms", "", duration, "1ms.."},
-       {"heartbeatIntervalMillis", "2s", "ms", "heartbeat"}},
+       {"heartbeatIntervalMillis", "2s", "ms", "heartbeat"},
+       without_effect("heartbeatTimeoutSecs", "`member_timeout` sets how long a new primary waits for a silent member"),
+       without_effect("catchUpTimeoutMillis", "a new primary fetches nothing from other members"),
+       without_effect("chainingAllowed", "secondaries always replicate from the primary")},
       {{"election_timeout", "electionTimeoutMillis",
         [](Product product) {
           const Duration timeout = product.duration("electionTimeoutMillis");
@@ -130,7 +155,11 @@ Preset redis() {
           {{"cluster-node-timeout", "15s", "ms", "node_timeout", duration, "0ms.."},
            {"cluster-replica-validity-factor", "10", "", "replica_validity_factor", integer, "0..2147483647"},
            {"shutdown-timeout", "10s", "s", "shutdown_timeout"},
-           {"cluster-replicas", "0", "", "", integer, "0..99"}},
+           {"cluster-replicas", "0", "", "", integer, "0..99"},
+           without_effect("appendonly", "the preset always has an append-only file"),
+           without_effect("appendfsync", "the preset always syncs every second"),
+           without_effect("cluster-require-full-coverage", "the cluster always requires all slots to be served"),
+           without_effect("min-replicas-to-write", "a master accepts writes however few replicas it has")},
           {{"replication_factor", "cluster-replicas",
             [](Product product) { return std::to_string(product.integer("cluster-replicas") + 1); }},
            {"hand_over", "redis"},

@@ -14,6 +14,7 @@ bool has_backup(Product product) { return !server_values(product, "backup").empt
 // Among equal servers without limits, both kinds of round robin are a plain rotation.
 std::string haproxy_balance(Product product) {
   if (product.word("balance") == "random") return "ring-random";
+  if (product.word("balance") == "source") return "client-hash";
   if (product.word("balance") == "leastconn") return "least-connections like=haproxy";
   const bool is_plain = server_values(product, "weight").empty() && !has_maxconn(product) && !has_backup(product) &&
                         product.duration("slowstart") == Duration();
@@ -89,8 +90,16 @@ std::string haproxy_sharing(Product product) {
 }
 
 // The purge leaves out the connections that belong to one client.
+bool shares_connections(Product product) {
+  return product.word("http-reuse") != "none" && product.word("http-reuse") != "never";
+}
+
+// With a delay of zero, HAProxy keeps no idle connection.
+bool keeps_idle_connections(Product product) { return product.duration("pool-purge-delay") > Duration(); }
+
 std::string haproxy_purge(Product product) {
-  return with_reuse(product, product.word("http-reuse") == "never" ? "" : "5s");
+  return std::string(shares_connections(product) && keeps_idle_connections(product) ? product.text("pool-purge-delay")
+                                                                                    : "");
 }
 
 }  // namespace
@@ -113,11 +122,12 @@ Preset haproxy() {
         {"timeout connect", "24h", "ms", "call.connect_timeout", duration, "1us..2147483647ms 0=unlimited"},
         {"timeout client", "none", "ms", "idle_timeout", duration, "1us..2147483647ms 0=none"},
         {"http-reuse", "none", "", "", choice, "none|never|safe|aggressive|always"},
+        {"pool-purge-delay", "5s", "ms", "", duration, "0ms..2147483647ms"},
         {"retries", "3", "", "", integer, "0..2147483647"},
         {"retry-on", "conn-failure"},
         {"option redispatch", "none", "", "", integer, "-2147483647..2147483647 true=-1 false=none"},
         {"option abortonclose", "false", "", "", boolean},
-        {"balance", "roundrobin", "", "", choice, "roundrobin|random|leastconn"},
+        {"balance", "roundrobin", "", "", choice, "roundrobin|random|leastconn|source"},
         {"weight", "none"},
         {"backup", "none"},
         {"option allbackups", "false", "", "", boolean},
@@ -133,7 +143,13 @@ Preset haproxy() {
         {"downinter", "none", "ms", "health_check.unhealthy_interval"},
         {"inter", "2s", "ms", "health_check.interval"},
         {"fall", "3", "", "health_check.unhealthy", integer, "1.."},
-        {"rise", "2", "", "health_check.healthy", integer, "1.."}},
+        {"rise", "2", "", "health_check.healthy", integer, "1.."},
+        without_effect("mode", "the proxy always runs in HTTP mode"),
+        without_effect("maxqueue", "only `timeout queue` limits the queue"),
+        without_effect("timeout http-request", "a request always arrives whole"),
+        without_effect("timeout http-keep-alive", "`timeout client` closes idle client connections"),
+        without_effect("option http-server-close",
+                       "`http-reuse` alone decides whether connections to servers are reused")},
        {{"call.retry.max_attempts", "retries",
          [](Product product) {
            return std::to_string(failures(product).empty() ? 1 : product.integer("retries") + 1);
@@ -148,7 +164,9 @@ Preset haproxy() {
         {"call.retry.non_idempotent", "always"},
         {"connection_pool.sharing", "http-reuse", haproxy_sharing},
         {"connection_pool.order", "", [](Product product) { return with_reuse(product, "fifo"); }},
-        {"connection_pool.purge_interval", "", haproxy_purge},
+        {"connection_pool.purge_interval", "pool-purge-delay", haproxy_purge},
+        {"connection_pool.max_requests_per_connection", "pool-purge-delay",
+         [](Product product) -> std::string { return keeps_idle_connections(product) ? "" : "1"; }},
         {"call.balance", "balance", haproxy_balance},
         {"call.weights", "weight", [](Product product) { return server_values(product, "weight"); }},
         {"call.backups.hosts", "backup", [](Product product) { return server_values(product, "backup"); }},
@@ -180,11 +198,16 @@ Preset haproxy() {
        {{"inter,fastinter,downinter,fall,rise,option httpchk,timeout check", "'check'", checks},
         {"timeout queue", "'maxconn'", has_maxconn},
         {"option allbackups", "'backup'", has_backup},
+        {"pool-purge-delay", "'http-reuse' safe, aggressive or always", shares_connections},
+        {"slowstart", "'balance: source'", [](Product product) { return product.word("balance") != "source"; }, "with"},
         {"retries,option redispatch", "a condition in 'retry-on'",
          [](Product product) { return !failures(product).empty(); }}},
        {long_partition([](Product product) { return product.duration("timeout server") > kDefaultResetAfter; }),
         {"`timeout client` during a slow transfer (here it only closes idle connections)", "",
-         [](Product product) { return product.has("timeout client"); }}},
+         [](Product product) { return product.has("timeout client"); }},
+        {"the addresses that `balance: source` hashes, or that most clients move when a server fails (here only its "
+         "own do)",
+         "", [](Product product) { return product.word("balance") == "source"; }}},
        {"m=1min d=24h"}});
 }
 

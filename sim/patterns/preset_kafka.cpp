@@ -2,11 +2,46 @@
 #include <algorithm>
 
 #include "patterns/preset_table.h"
+#include "text/words.h"
 
 namespace orrery::products {
 
+namespace {
+
+// In the order of their precedence: a topic's setting overrides the broker's, and a finer unit overrides a coarser one.
+constexpr std::string_view kRetentionNames = "retention.ms,log.retention.ms,log.retention.minutes,log.retention.hours";
+constexpr std::string_view kFlushNames = "flush.ms,log.flush.interval.ms";
+
+// The first of the names that the scenario gives, or else the first one, which has the default.
+std::string_view deciding_name(Product product, std::string_view names) {
+  const std::vector<std::string_view> all = parts_between(names, ",");
+  const auto given = std::ranges::find_if(all, [&](std::string_view name) { return product.is_given(name); });
+  return given != all.end() ? *given : all.front();
+}
+
+constexpr std::string_view kAssignors =
+    "RangeAssignor=range RoundRobinAssignor=round-robin StickyAssignor=sticky "
+    "CooperativeStickyAssignor=cooperative-sticky";
+
+// All members of a group have the same list of classes, so they agree on its first one.
+std::string preferred_assignor(Product product) {
+  const std::vector<std::string> classes = listed(product.word("partition.assignment.strategy"));
+  return classes.empty() ? "" : classes.front().substr(classes.front().rfind('.') + 1);
+}
+
+Objection unknown_assignor(Product product) {
+  const std::string name = preferred_assignor(product);
+  return error_if(
+      translated(name, kAssignors) == name, "partition.assignment.strategy",
+      "partition.assignment.strategy: " +
+          unexpected("RangeAssignor, RoundRobinAssignor, StickyAssignor or CooperativeStickyAssignor", name).text);
+}
+
+}  // namespace
+
 // The configuration reference of Kafka 4.1. In the source of 4.0, LogConfig.java has the ranges, and Partition.scala
-// limits min.insync.replicas to the number of replicas. GroupCoordinatorConfig.java has the retention of offsets.
+// limits min.insync.replicas to the number of replicas. GroupCoordinatorConfig.java has the retention of offsets, and
+// logRetentionTimeMillis in KafkaConfig.scala has that of messages.
 Preset kafka_broker() {
   return {
       "kafka",
@@ -18,6 +53,9 @@ Preset kafka_broker() {
        {"min.insync.replicas", "1", "", "min_in_sync", integer, "1.."},
        {"unclean.leader.election.enable", "false", "", "unclean_election"},
        {"retention.ms", "168h", "ms", "retention", duration, "0ms.. -1=unlimited"},
+       {"log.retention.ms", "168h", "ms", "", duration, "0ms.. -1=unlimited"},
+       {"log.retention.minutes", "168h", "min", "", duration, "0ms.. -1=unlimited"},
+       {"log.retention.hours", "168h", "h", "", duration, "0ms.. -1=unlimited"},
        {"offsets.retention.minutes", "168h", "min", "offsets_retention", duration, "1min.."},
        {"offsets.retention.check.interval.ms", "10min", "ms", "offsets_retention_check"},
        {"auto.leader.rebalance.enable", "true", "", "auto_leader_rebalance"},
@@ -27,17 +65,34 @@ Preset kafka_broker() {
        {"broker.heartbeat.interval.ms", "2s", "ms", "heartbeat"},
        {"broker.session.timeout.ms", "9s", "ms", "session"},
        {"group.initial.rebalance.delay.ms", "3s", "ms", "initial_delay"},
-       {"flush.ms", "30s", "ms", "flush", duration, "0ms.."}},
+       {"flush.ms", "30s", "ms", "flush", duration, "0ms.."},
+       {"log.flush.interval.ms", "30s", "ms", "", duration, "0ms.."},
+       also_named("log.retention.bytes", without_effect("retention.bytes", "only retention by age is modelled")),
+       also_named("log.cleanup.policy",
+                  without_effect("cleanup.policy", "old messages are always deleted, and never compacted")),
+       without_effect("offsets.topic.replication.factor", "the offsets are replicated like the topics")},
       {{"min_in_sync", "min.insync.replicas",
         [](Product product) {
           return std::to_string(
               std::min(product.integer("min.insync.replicas"), product.integer("default.replication.factor")));
         }},
-       {"flush", "flush.ms",
-        [](Product product) { return duration_text(std::min(product.duration("flush.ms"), Duration::seconds(30))); }}},
+       {"retention", kRetentionNames,
+        [](Product product) { return std::string(product.text(deciding_name(product, kRetentionNames))); }},
+       {"flush", kFlushNames,
+        [](Product product) {
+          return duration_text(std::min(product.duration(deciding_name(product, kFlushNames)), Duration::seconds(30)));
+        }}},
       nullptr,
       {{"leader.imbalance.check.interval.seconds", "'auto.leader.rebalance.enable'",
-        [](Product product) { return product.boolean("auto.leader.rebalance.enable"); }}},
+        [](Product product) { return product.boolean("auto.leader.rebalance.enable"); }},
+       {"log.retention.ms,log.retention.minutes,log.retention.hours", "'retention.ms' or 'retention'",
+        [](Product product) { return !product.is_given("retention.ms"); }, "beside"},
+       {"log.retention.minutes,log.retention.hours", "'log.retention.ms'",
+        [](Product product) { return !product.is_given("log.retention.ms"); }, "beside"},
+       {"log.retention.hours", "'log.retention.minutes'",
+        [](Product product) { return !product.is_given("log.retention.minutes"); }, "beside"},
+       {"log.flush.interval.ms", "'flush.ms' or 'flush'", [](Product product) { return !product.is_given("flush.ms"); },
+        "beside"}},
       {{"log segments, which Kafka deletes only whole and therefore later", "messages_deleted"},
        {"consumer groups that outlive their coordinator (here their members rejoin)",
         "crash kill stop restart rolling-restart rolling-update"}}};
@@ -66,7 +121,11 @@ Preset kafka_producer() {
        {"metadata.max.age.ms", "5min", "ms", "metadata_age", duration, "0=100ms"},
        {"max.block.ms", "60s", "ms", "metadata_timeout"},
        {"retry.backoff.ms", "100ms", "ms", "", duration, "0ms.."},
-       {"retry.backoff.max.ms", "1s", "ms", "", duration, "0ms.."}},
+       {"retry.backoff.max.ms", "1s", "ms", "", duration, "0ms.."},
+       without_effect("retries", "the producer retries until delivery.timeout.ms has passed"),
+       without_effect("transactional.id", "`transaction` turns transactions on, and sets their length"),
+       without_effect("buffer.memory", "the producer's buffer has no limit"),
+       without_effect("compression.type", "set `message_size` to the compressed size instead")},
       {{"delivery_timeout", "delivery.timeout.ms",
         [](Product product) {
           const Duration timeout = product.duration("delivery.timeout.ms");
@@ -120,17 +179,28 @@ Preset kafka_consumer() {
         "read_committed=read-committed read_uncommitted=read-uncommitted"},
        {"request.timeout.ms", "30s", "ms", "request_timeout"},
        {"metadata.max.age.ms", "5min", "ms", "metadata_age", duration, "0=100ms"},
+       {"partition.assignment.strategy", "RangeAssignor"},
+       {"group.instance.id", "none"},
+       without_effect("group.id", "the instances of this group always form one consumer group"),
+       without_effect("fetch.min.bytes", "a fetch returns as soon as there is a message"),
+       without_effect("fetch.max.wait.ms", "set `fetch_wait` at the broker instead"),
        {"", "after", "", "commit"}},
-      {{"commit_every", "enable.auto.commit,auto.commit.interval.ms",
+      {{"assignor", "partition.assignment.strategy",
+        [](Product product) { return translated(preferred_assignor(product), kAssignors); }},
+       // The id itself does not matter: each instance has one of its own.
+       {"static_members", "group.instance.id",
+        [](Product product) -> std::string { return product.word("group.instance.id") == "none" ? "" : "true"; }},
+       {"commit_every", "enable.auto.commit,auto.commit.interval.ms",
         [](Product product) { return std::string(commits(product) ? product.text("auto.commit.interval.ms") : ""); }}},
       [](Product product) -> Objections {
         const Duration least = product.duration("group.min.session.timeout.ms"),
                        most = product.duration("group.max.session.timeout.ms");
         const Duration session = product.duration("session.timeout.ms");
-        return {warning_if(
-            session < least || session > most, "session.timeout.ms",
-            "a broker refuses a session.timeout.ms outside " + range_text(least, most) +
-                "; if yours has another group.min.session.timeout.ms or group.max.session.timeout.ms, add it here")};
+        return {unknown_assignor(product),
+                warning_if(session < least || session > most, "session.timeout.ms",
+                           "a broker refuses a session.timeout.ms outside " + range_text(least, most) +
+                               "; if yours has another group.min.session.timeout.ms or group.max.session.timeout.ms, "
+                               "add it here")};
       },
       {{"auto.commit.interval.ms", "'enable.auto.commit' and 'commit: after'", commits}}};
 }

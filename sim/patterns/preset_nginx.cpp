@@ -15,7 +15,40 @@ std::int64_t nginx_workers(Product product) {
 
 bool has_shared_zone(Product product) { return product.word("zone") != "none" && product.word("zone") != "off"; }
 
+// The arguments of a directive that may be absent.
+std::vector<std::string> arguments_of(Product product, std::string_view name) {
+  return listed(server_values(product, name));
+}
+
+bool hashes_key(Product product) { return !arguments_of(product, "hash").empty(); }
+bool picks_at_random(Product product) { return !arguments_of(product, "random").empty(); }
+
+int balancing_methods(Product product) {
+  return int{product.boolean("least_conn")} + int{product.boolean("ip_hash")} + int{hashes_key(product)} +
+         int{picks_at_random(product)};
+}
+
+Objection wrong_random(Product product) {
+  const std::string text = server_values(product, "random");
+  return error_if(!text.empty() && text != "true" && text != "two" && text != "two least_conn", "random",
+                  "random: " + unexpected("true, two or two least_conn", text).text);
+}
+
+Objection wrong_hash(Product product) {
+  const std::vector<std::string> arguments = arguments_of(product, "hash");
+  const bool is_valid = arguments.empty() || (arguments.front().find('$') != std::string::npos &&
+                                              (arguments.size() == 1 || arguments.back() == "consistent"));
+  return error_if(
+      !is_valid, "hash",
+      "hash: " + unexpected("a key with a variable, such as $request_uri consistent", product.word("hash")).text);
+}
+
 std::string nginx_balance(Product product) {
+  if (hashes_key(product))
+    return lists(product, "hash", "$remote_addr") || lists(product, "hash", "$binary_remote_addr") ? "client-hash"
+                                                                                                   : "ring-hash";
+  if (lists(product, "random", "two")) return "least-request choices=2";
+  if (picks_at_random(product) && server_values(product, "weight").empty()) return "random";
   if (product.boolean("least_conn")) return "least-connections";
   return product.boolean("ip_hash") ? "client-hash" : "weighted-round-robin";
 }
@@ -57,12 +90,19 @@ Preset nginx() {
         {"zone", "none"},
         {"least_conn", "false", "", "", boolean},
         {"ip_hash", "false", "", "", boolean},
+        {"hash", "none"},
+        {"random", "none", "", "", text, "True=true TRUE=true yes=true on=true"},
         {"weight", "none"},
         {"backup", "none"},
         {"max_conns", "none", "", "", text, "0=none"},
         {"proxy_ignore_client_abort", "false", "", "", boolean},
         {"max_fails", "1", "", "call.max_fails", integer, "0.."},
-        {"fail_timeout", "none", "s", "call.fail_timeout"}},
+        {"fail_timeout", "none", "s", "call.fail_timeout"},
+        without_effect("proxy_http_version", "`keepalive` alone decides whether connections are reused"),
+        without_effect("worker_connections", "a worker's connections have no limit"),
+        without_effect("keepalive_time", "the age of a connection has no limit"),
+        without_effect("proxy_buffering", "the proxy always receives a whole response before it forwards it"),
+        without_effect("send_timeout", "sending a response to a client has no time limit")},
        {{"call.fail_timeout", "", [](Product product) -> std::string { return ejects(product) ? "10s" : ""; }},
         {"call.retry.max_attempts", "proxy_next_upstream_tries",
          [](Product product) {
@@ -92,21 +132,28 @@ Preset nginx() {
         {"call.host_limit.requests", "max_conns", [](Product product) { return server_values(product, "max_conns"); }},
         {"processes", "worker_processes,zone",
          [](Product product) { return std::to_string(has_shared_zone(product) ? 1 : nginx_workers(product)); }},
-        {"call.balance", "least_conn,ip_hash", nginx_balance}},
+        {"call.balance", "least_conn,ip_hash,hash,random", nginx_balance}},
        [](Product product) -> Objections {
-         return {warning_if(product.has("fail_timeout") &&
-                                product.duration("fail_timeout") % Duration::seconds(1) != Duration(),
-                            "fail_timeout", "nginx requires fail_timeout to be a whole number of seconds"),
-                 error_if(nginx_workers(product) == 0, "worker_processes",
-                          "worker_processes: expected auto or a whole number from 1 to 1024"),
-                 error_if(product.boolean("least_conn") && product.boolean("ip_hash"), "ip_hash",
-                          "ip_hash and least_conn each set the balancing method; remove one of the two"),
-                 warning_if(product.boolean("ip_hash") && !server_values(product, "backup").empty(), "backup",
-                            "nginx does not support backup servers with ip_hash"),
-                 wrong_server_values(product, "weight", {1, kWeightMax, 1}),
-                 wrong_server_values(product, "backup", kHostFlags),
-                 wrong_server_values(product, "max_conns", kHostLimits),
-                 unknown_word(product, "proxy_next_upstream", kConditions)};
+         return {
+             warning_if(
+                 product.has("fail_timeout") && product.duration("fail_timeout") % Duration::seconds(1) != Duration(),
+                 "fail_timeout", "nginx requires fail_timeout to be a whole number of seconds"),
+             error_if(nginx_workers(product) == 0, "worker_processes",
+                      "worker_processes: expected auto or a whole number from 1 to 1024"),
+             error_if(product.boolean("least_conn") && product.boolean("ip_hash"), "ip_hash",
+                      "ip_hash and least_conn each set the balancing method; remove one of the two"),
+             error_if(balancing_methods(product) > 1, "random,hash",
+                      "hash, random, ip_hash and least_conn each set the balancing method; keep only one"),
+             wrong_hash(product),
+             wrong_random(product),
+             warning_if((hashes_key(product) || picks_at_random(product)) && !server_values(product, "backup").empty(),
+                        "backup", "nginx does not support backup servers with hash or random"),
+             warning_if(product.boolean("ip_hash") && !server_values(product, "backup").empty(), "backup",
+                        "nginx does not support backup servers with ip_hash"),
+             wrong_server_values(product, "weight", {1, kWeightMax, 1}),
+             wrong_server_values(product, "backup", kHostFlags),
+             wrong_server_values(product, "max_conns", kHostLimits),
+             unknown_word(product, "proxy_next_upstream", kConditions)};
        },
        {{"fail_timeout", "'max_fails' above 0", ejects},
         {"keepalive_timeout,keepalive_requests", "'keepalive'", has_keepalive},
@@ -117,7 +164,14 @@ Preset nginx() {
         {"`proxy_send_timeout`, which matters only if a request exceeds the socket buffers", "",
          [](Product product) { return product.is_given("proxy_send_timeout"); }},
         {"the addresses that `ip_hash` hashes (here each calling node is one /24 network)", "",
-         [](Product product) { return product.boolean("ip_hash"); }}},
+         [](Product product) { return product.boolean("ip_hash"); }},
+        {"the text that `hash` hashes (here it is the calling node for a client's address, and otherwise the request's "
+         "key, on a consistent ring)",
+         "", hashes_key},
+        {"that `random two` draws two different servers (here it can draw one twice)", "",
+         [](Product product) { return lists(product, "random", "two"); }},
+        {"`random` with weights (here the servers take turns by their weights)", "",
+         [](Product product) { return picks_at_random(product) && !server_values(product, "weight").empty(); }}},
        {"m=1min d=24h w=168h M=720h y=8760h", true}});
 }
 

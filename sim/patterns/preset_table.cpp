@@ -40,6 +40,17 @@ Objection unknown_word(Product product, std::string_view name, std::string_view 
   return {};
 }
 
+ProductSetting product_section(std::string_view name) { return {name, "false", "", "", section}; }
+
+ProductSetting also_named(std::string_view other_names, ProductSetting setting) {
+  setting.other_names = other_names;
+  return setting;
+}
+
+ProductSetting without_effect(std::string_view name, std::string_view reason) {
+  return {.name = name, .default_text = "none", .no_effect = reason};
+}
+
 Objection error_if(bool applies, std::string_view settings, std::string message) {
   return {settings, applies ? std::move(message) : ""};
 }
@@ -58,7 +69,9 @@ Preset mosquitto() {
           "Eclipse Mosquitto 2.0 up to 2.0.20. For 2.0.21 and later, set `keep_alive_check` to 1s",
           {{"max_queued_messages", "1000", "", "max_queued", integer, "0..2147483647"},
            {"persistence", "false", "", "persistence"},
-           {"autosave_interval", "30min", "s", "autosave_interval"}},
+           {"autosave_interval", "30min", "s", "autosave_interval"},
+           without_effect("max_inflight_messages", "only each client's `receive_maximum` limits them"),
+           without_effect("persistent_client_expiration", "only each client's `session_expiry` ends its session")},
           {{"keep_alive_check", "6s"}},
           nullptr,
           {{"autosave_interval", "'persistence'", [](Product product) { return product.boolean("persistence"); }}}};
@@ -70,25 +83,29 @@ Preset cassandra_node() {
   static constexpr auto raised = [](Duration timeout) {
     return duration_text(std::max(timeout, Duration::milliseconds(10)));
   };
-  return {"cassandra-4.1",
-          "quorum-store",
-          "",
-          "Apache Cassandra 4.1: `like: cassandra` with its timeouts and speculative reads",
-          {{"write_request_timeout", "2s", "ms", "timeout", duration, "0ms.."},
-           {"read_request_timeout", "5s", "ms", "read_timeout", duration, "0ms.."},
-           {"speculative_retry", "99p", "", "speculative_retry"},
-           {"max_hint_window", "3h", "ms", "max_hint_window"},
-           {"commitlog_sync_period", "10s", "ms", "commitlog_sync_period"},
-           {"gc_grace_seconds", "240h", "s", "grace", duration, "0s.."}},
-          {{"timeout", "write_request_timeout",
-            [](Product product) { return raised(product.duration("write_request_timeout")); }},
-           {"read_timeout", "read_request_timeout",
-            [](Product product) { return raised(product.duration("read_request_timeout")); }}},
-          nullptr,
-          {},
-          {{"the dynamic snitch, which moves reads away from a slow replica", "slow stall pause crash isolate"},
-           {"the throttle on the delivery of hints", "hints_delivered"}},
-          {"m=1min d=24h"}};
+  return {
+      "cassandra-4.1",
+      "quorum-store",
+      "",
+      "Apache Cassandra 4.1: `like: cassandra` with its timeouts and speculative reads",
+      {also_named("write_request_timeout_in_ms", {"write_request_timeout", "2s", "ms", "timeout", duration, "0ms.."}),
+       also_named("read_request_timeout_in_ms",
+                  {"read_request_timeout", "5s", "ms", "read_timeout", duration, "0ms.."}),
+       {"read_repair", "blocking", "", "read_repair", text, "BLOCKING=blocking NONE=none"},
+       {"speculative_retry", "99p", "", "speculative_retry"},
+       also_named("max_hint_window_in_ms", {"max_hint_window", "3h", "ms", "max_hint_window"}),
+       also_named("commitlog_sync_period_in_ms", {"commitlog_sync_period", "10s", "ms", "commitlog_sync_period"}),
+       {"gc_grace_seconds", "240h", "s", "grace", duration, "0s.."},
+       without_effect("num_tokens", "the number of a node's tokens is not modelled")},
+      {{"timeout", "write_request_timeout",
+        [](Product product) { return raised(product.duration("write_request_timeout")); }},
+       {"read_timeout", "read_request_timeout",
+        [](Product product) { return raised(product.duration("read_request_timeout")); }}},
+      nullptr,
+      {},
+      {{"the dynamic snitch, which moves reads away from a slow replica", "slow stall pause crash isolate"},
+       {"the throttle on the delivery of hints", "hints_delivered"}},
+      {"m=1min d=24h"}};
 }
 
 // client-go 0.34, leaderelection.go, with the defaults of Kubernetes' components. The record holds whole seconds, and

@@ -14,6 +14,12 @@ std::vector<std::string> listed(std::string text);
 std::string translated(const std::string& text, std::string_view table);
 Objection unknown_word(Product product, std::string_view name, std::string_view table);
 
+// Rows of Preset::settings. A section holds the settings whose names begin with its own and a dot.
+ProductSetting product_section(std::string_view name);
+ProductSetting also_named(std::string_view other_names, ProductSetting setting);
+// `reason` follows "'NAME' has no effect:".
+ProductSetting without_effect(std::string_view name, std::string_view reason);
+
 // No objection unless `applies`.
 Objection error_if(bool applies, std::string_view settings, std::string message);
 Objection warning_if(bool applies, std::string_view settings, std::string message);

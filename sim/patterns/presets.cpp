@@ -18,6 +18,20 @@ std::string_view ProductSetting::bounds() const {
   return first.find('=') == std::string_view::npos ? first : "";
 }
 
+std::vector<std::string_view> ProductSetting::names() const {
+  std::vector<std::string_view> all = parts_between(other_names, ",");
+  all.insert(all.begin(), name);
+  std::erase(all, "");
+  return all;
+}
+
+bool Preset::is_in_section(std::string_view setting_name) const {
+  const std::string_view head = setting_name.substr(0, setting_name.find('.'));
+  return head != setting_name && std::ranges::any_of(settings, [&](const ProductSetting& setting) {
+           return setting.type == ParameterType::section && setting.name == head;
+         });
+}
+
 bool Preset::fits(const NodeKind& kind) const {
   return kinds.empty() ? kind.parameters->find(section) != nullptr : std::ranges::count(words(kinds), kind.name) > 0;
 }
@@ -53,6 +67,7 @@ const Parameters& Preset::parameters() const {
         Parameter& row = list.emplace_back(setting.path.empty() ? Parameter{{}, setting.type, {}, {}, {}}
                                                                 : preset.target(setting.path));
         if (row.type == ParameterType::duration) row.range = row.range.substr(0, row.range.find("..") + 2);
+        if (row.type == ParameterType::section) row.type = ParameterType::boolean;
         if (!setting.bounds().empty()) row.range = setting.bounds();
         row.path = setting.key();
         row.no_limit = {};  // a product has its own spelling
@@ -77,9 +92,13 @@ std::string written_name(const NodeKind& kind, const ParameterValues& values, st
   for (const Preset* preset : presets_of(kind)) {
     const std::string like = preset->full_path("like");
     if (!values.has(like) || values.text(like) != preset->name) continue;
-    for (const ProductSetting& own : preset->settings)
-      if (!own.name.empty() && preset->full_path(own.path) == path && source.find(own.name) != std::string_view::npos)
+    const auto occurs = [&](std::string_view key) { return source.find(key) != std::string_view::npos; };
+    for (const ProductSetting& own : preset->settings) {
+      if (own.name.empty() || preset->full_path(own.path) != path) continue;
+      if (preset->is_in_section(own.name) ? std::ranges::all_of(parts_between(own.name, "."), occurs)
+                                          : occurs(own.name))
         return preset->full_path(own.name);
+    }
   }
   return std::string(path);
 }

@@ -28,14 +28,19 @@ struct ProductSetting {
   // The product's range, its special values, or both: "0ms.. -1=unlimited". "0=" stands for zero in any unit. With a
   // path, the default is the range of that setting, for a time without the upper end.
   std::string_view range = {};
+  // Separated by commas. In any name, a dot after the name of a setting of type `section` leads into that section.
+  std::string_view other_names = {};
+  std::string_view no_effect = {};  // if Orrery has no counterpart: the reason, for the warning
 
   std::string_view key() const { return name.empty() ? path : name; }
+  // `name`, then the other names.
+  std::vector<std::string_view> names() const;
   // The two parts of `range`; the second as in Alias::words.
   std::string_view bounds() const;
   std::string_view spellings() const { return range.substr(bounds().size()); }
 };
 
-// The values of a product's settings, by ProductSetting::key.
+// The values of a product's settings, by ProductSetting::key. That of a section is whether it is present.
 struct ProductValues : ParameterValues {
   using ParameterValues::ParameterValues;
   // Whether the scenario sets it, under the product's name or the kind's.
@@ -53,29 +58,33 @@ struct PresetValue {
   std::string (*formula)(const ProductValues& product) = nullptr;
 };
 
-// Why the product refuses a combination of values. If any release has run that combination, this must be a warning,
-// and the run uses the values as they are given.
+// The note of a warning about values that the product refuses.
+inline constexpr std::string_view kProductRefusalNote = "this runs in Orrery, but the product would not accept it";
+
+// What is wrong with a combination of values; usually, the product refuses it. If any release has run that combination,
+// this must be a warning, and the run uses the values as they are given.
 struct Objection {
   std::string_view settings = {};  // separated by commas; the message is located at the first one that is given
   std::string text = {};           // empty: there is no objection
   bool is_warning = false;
+  std::string_view note = kProductRefusalNote;  // of a warning
 };
 using Objections = std::vector<Objection>;
-// The note of each such warning.
-inline constexpr std::string_view kProductRefusalNote = "this runs in Orrery, but the product would not accept it";
 
 // Settings that the product ignores unless a condition holds. Giving one causes a warning, and sets nothing.
 struct ProductCondition {
   std::string_view settings;  // separated by commas
   std::string_view needs;     // follows "'inter' has no effect without"
   bool (*is_met)(const ProductValues& product);
+  std::string_view preposition = "without";
 };
 
 // Behaviour of the product that the preset lacks. `describe` lists it, and a run that depends on it says so.
 struct Unmodelled {
   std::string_view text;  // a noun phrase that follows "`like: nginx` does not model"
   // The run depends on it if one of these happens: types of faults that hit the group, or events that it records. After
-  // kCallPath they concern the groups that it calls or uses: "pause call.crash became_leader". Empty: in any case.
+  // kCallPath they concern the groups that it calls or uses: "pause call.crash became_leader". Words that `+` joins
+  // must all happen. Empty: in any case.
   std::string_view when = {};
   bool (*applies)(const ProductValues& product) = nullptr;  // a further condition
 };
@@ -104,6 +113,8 @@ struct Preset {
   // The declaration of the setting at a path of the preset.
   const Parameter& target(std::string_view path) const;
   bool is_optional_section(std::string_view path) const;
+  // Whether the name leads into one of the product's sections, as `retry_policy.retry_on` does.
+  bool is_in_section(std::string_view setting_name) const;
   // The product's settings, by ProductSetting::key.
   const Parameters& parameters() const;
 };

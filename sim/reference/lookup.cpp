@@ -104,7 +104,7 @@ Entries lookup_preset_setting(std::string_view query) {
   Entries entries;
   for (const Preset& preset : presets())
     for (const ProductSetting& setting : preset.settings)
-      if (compact(setting.name) == compact(query))
+      if (std::ranges::any_of(setting.names(), [&](std::string_view name) { return compact(name) == compact(query); }))
         for (const Entry* entry : entries_of(Category::preset))
           if (entry->name == preset.name) add_once(entries, entry);
   return entries;

@@ -1,6 +1,7 @@
 #include "reference/preset_tables.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -27,7 +28,9 @@ NamedTexts product_setting_rows(const Preset& preset) {
   NamedTexts rows;
   for (const ProductSetting& setting : preset.settings) {
     if (setting.name.empty()) continue;
-    std::string text = fmt::format("Default {}", setting.default_text);
+    std::string text = !setting.no_effect.empty()               ? fmt::format("No effect: {}", setting.no_effect)
+                       : setting.type == ParameterType::section ? "A section, as in the product"
+                                                                : fmt::format("Default {}", setting.default_text);
     if (!setting.unit.empty()) text += fmt::format("; a plain number is in {}", setting.unit);
     if (setting.type == ParameterType::choice) text += fmt::format("; one of {}", setting.bounds());
     for (const std::string_view pair : words(setting.spellings()))
@@ -39,6 +42,9 @@ NamedTexts product_setting_rows(const Preset& preset) {
       if (value.path != setting.path && std::ranges::count(parts_between(value.text, ","), setting.name) > 0)
         paths.push_back(preset.full_path(value.path));
     if (!paths.empty()) text += fmt::format(". Sets `{}`", fmt::join(paths, "` and `"));
+    for (const std::string_view other : setting.names() | std::views::drop(1))
+      text += preset.is_in_section(other) ? fmt::format(". Also in the section `{}`", other.substr(0, other.find('.')))
+                                          : fmt::format(". Also written `{}`", other);
     rows.emplace_back(setting.name, text);
   }
   return rows;

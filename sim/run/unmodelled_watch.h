@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,13 +17,14 @@ namespace orrery {
 class UnmodelledWatch final : public Sink {
  public:
   UnmodelledWatch(const Scenario& scenario, const SystemGraph& system) : caveats_(scenario.caveats) {
-    for (Caveat& caveat : caveats_)
-      for (const std::string_view word : words(caveat.when)) {
-        if (!word.starts_with(kCallPath)) triggers_.insert({name_id(word), {caveat.group, &caveat}});
-        for (const Link& link : system.find(caveat.group)->links)
-          if (word.starts_with(kCallPath) && link.key.starts_with(caveat.section))
-            triggers_.insert({name_id(word.substr(kCallPath.size())), {link.to->name, &caveat}});
-      }
+    for (const Caveat& caveat : caveats_)
+      for (const std::string_view alternative : words(caveat.when))
+        for (const std::string_view word : parts_between(alternative, "+")) {
+          if (!word.starts_with(kCallPath)) triggers_.insert({name_id(word), {caveat.group, {&caveat, word}}});
+          for (const Link& link : system.find(caveat.group)->links)
+            if (word.starts_with(kCallPath) && link.key.starts_with(caveat.section))
+              triggers_.insert({name_id(word.substr(kCallPath.size())), {link.to->name, {&caveat, word}}});
+        }
   }
 
   bool reads_traffic() const override { return false; }
@@ -43,18 +45,29 @@ class UnmodelledWatch final : public Sink {
   std::vector<std::string> texts(Instant end) const {
     std::vector<std::string> found;
     for (const Caveat& caveat : caveats_)
-      if (caveat.when.empty() && end.since_start() >= caveat.after) found.push_back(caveat.group + ": " + caveat.text);
+      if (has_happened(caveat) && end.since_start() >= caveat.after) found.push_back(caveat.group + ": " + caveat.text);
     return found;
   }
 
  private:
-  void trigger(NameId what, std::string_view group) {
-    for (auto [one, end] = triggers_.equal_range(what); one != end; ++one)
-      if (one->second.first == group) one->second.second->when = {};
+  using Word = std::pair<const Caveat*, std::string_view>;  // of its `when`
+
+  bool has_happened(const Caveat& caveat) const {
+    const auto is_complete = [&](std::string_view alternative) {
+      return std::ranges::all_of(parts_between(alternative, "+"),
+                                 [&](std::string_view word) { return happened_.contains({&caveat, word}); });
+    };
+    return caveat.when.empty() || std::ranges::any_of(words(caveat.when), is_complete);
   }
 
-  std::vector<Caveat> caveats_;                                           // `when` is cleared once it has happened
-  std::multimap<NameId, std::pair<std::string_view, Caveat*>> triggers_;  // by fault type or event, with the group
+  void trigger(NameId what, std::string_view group) {
+    for (auto [one, end] = triggers_.equal_range(what); one != end; ++one)
+      if (one->second.first == group) happened_.insert(one->second.second);
+  }
+
+  std::vector<Caveat> caveats_;
+  std::set<Word> happened_;
+  std::multimap<NameId, std::pair<std::string_view, Word>> triggers_;  // by fault type or event, with the group
   const RunInfo* info_ = nullptr;
 };
 

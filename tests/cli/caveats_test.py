@@ -14,6 +14,18 @@ system:
   bus: { kind: broker, like: kafka, flush.ms: 100 }
   shop: { kind: publisher, like: kafka, publishes_to: bus, arrivals: constant rate=5/s }
 """
+STALLED_ETCD = """orrery: 1
+title: The disk of etcd's leader stalls for twice the length of a lease
+run_for: 50s
+system:
+  etcd: { kind: etcd, count: 3, like: etcd-3.4 }
+  worker: { kind: scheduled-job, count: 2, every: 1s,
+            election: { coordinator: etcd, recipe: etcd, lease_duration: 10s } }
+  writer: { kind: client, arrivals: constant rate=5/s, mix: { put: 100% },
+            calls: { etcd: { timeout: 1s, balance: leader } } }
+faults:
+  - { id: disk, at: 15s, stall: leader of etcd, for: 20s }
+"""
 
 
 class Caveats(ProgramTest):
@@ -29,6 +41,13 @@ class Caveats(ProgramTest):
 
     def test_an_event(self) -> None:
         self.assertRegex(self.caveats(SYSTEM, "--set", "system.bus.retention.ms=100"), "^bus: .*segments.*$")
+
+    def test_etcd_names_its_lost_leases_only_if_a_disk_stalls_and_there_are_leases(self) -> None:
+        for preset in "etcd-3.4", "etcd-3.5":
+            self.assertRegex(self.caveats(STALLED_ETCD, "--set", f"system.etcd.like={preset}"),
+                             r"^etcd: .*before 3\.4\.31 and 3\.5\.13, which can lose leases")
+        for change in "faults.disk.enabled=false", "system.worker.election.recipe=kubernetes":
+            self.assertEqual(self.caveats(STALLED_ETCD, "--set", change), "", change)
 
     def test_a_time_beyond_the_range_matters_only_in_a_longer_run(self) -> None:
         scenario = SYSTEM.split("  user")[0]

@@ -37,6 +37,15 @@ system:
 faults:
   - { at: 6s, crash: one-1 }
 """
+IDLE_ENVOY = """orrery: 1
+title: Envoy in front of a server that closes idle connections after 5 s
+run_for: 120s
+network: { latency: 20ms }
+system:
+  user: { kind: client, arrivals: constant rate=0.199/s, calls: { proxy: { timeout: 2s } } }
+  proxy: { kind: ambassador, like: envoy, connection_pool: {}, calls: { web: {} } }
+  web: { kind: service, service_time: 1ms, idle_timeout: 5s }
+"""
 
 
 class Presets(ProgramTest):
@@ -53,6 +62,17 @@ class Presets(ProgramTest):
                 warnings = [line for line in printed.splitlines() if line.startswith("s.yaml:5:")]
                 for warning, part in zip(warnings, parts, strict=True):
                     self.assertIn(part, warning)
+
+    def test_envoys_idle_timeout_reaches_its_pool_and_the_bare_name_keeps_its_meaning(self) -> None:
+        def success_rate(*options: str) -> float:
+            report = self.json("run", self.write("s.yaml", IDLE_ENVOY), "--measure", "success_rate of user", *options)
+            return report["runs"][0]["measures"][0]["value"]
+
+        bare = "--set=system.proxy.idle_timeout=4s"
+        self.assertLess(success_rate(), 0.8)
+        self.assertEqual(success_rate("--set=system.proxy.common_http_protocol_options={ idle_timeout: 4s }"), 1)
+        self.assertEqual(success_rate(bare), success_rate())
+        self.assertRegex(self.orrery("run", "s.yaml", bare).stderr, "(?s)warning: 'idle_timeout'.*common_http_protocol")
 
     def test_a_warning_hides_no_error(self) -> None:
         file = self.scenario(PROXY + "like: nginx, fail_timeout: 1500ms, proxy_next_upstream: http_418")

@@ -40,6 +40,12 @@ class Recordings(unittest.TestCase):
         self.assertEqual(differential.REPORT.read_text(), report, "run ./orrery differential compare --write")
 
 
+# A trial's only client address and key would send all requests to one server under ip_hash, hash and source. The stored
+# recordings have no case with random or pool-purge-delay.
+NOT_DRAWN = {"ip_hash", "hash", "random", "pool-purge-delay"}
+CHOICES_NOT_DRAWN = {"none", "source"}
+
+
 class Generator(unittest.TestCase):
     def test_it_draws_every_setting_of_the_presets_and_every_choice(self):
         cases = [proxies.draw(seed) for seed in range(1, 201)]
@@ -49,11 +55,12 @@ class Generator(unittest.TestCase):
             accepted = dict(re.findall(r"^  (\S.*?)  +(.*)", re.sub(r"\n {3,}", " ", section), re.MULTILINE))
             drawn = {(name, str(value)) for case in cases if case["product"] == product
                      for name, value in case["settings"].items()}
-            # A trial's only client address would send all requests to one server under ip_hash.
-            self.assertEqual({name for name, _ in drawn}, set(accepted) - {"ip_hash"})
+            effective = {name for name, description in accepted.items() if not description.startswith("No effect")}
+            self.assertEqual({name for name, _ in drawn}, effective - NOT_DRAWN)
             for name, description in accepted.items():
                 for choices in re.findall(r"one of ([\w|-]+)", description):
-                    self.assertLessEqual({(name, choice) for choice in choices.split("|") if choice != "none"}, drawn)
+                    wanted = set(choices.split("|")) - CHOICES_NOT_DRAWN
+                    self.assertLessEqual({(name, choice) for choice in wanted}, drawn)
 
     def test_both_files_have_each_setting(self):
         for case in map(proxies.draw, range(1, 41)):

@@ -96,11 +96,12 @@ TEST_CASE("a preset names only settings, faults and events that exist") {
       for (const std::string_view name : parts_between(condition.settings, ","))
         CHECK(preset.parameters().find(name) != nullptr);
     for (const Unmodelled& limit : preset.unmodelled)
-      for (std::string_view word : words(limit.when)) {
-        if (word.starts_with(kCallPath)) word.remove_prefix(kCallPath.size());
-        INFO(preset.name << ": " << word);
-        CHECK((find_fault_verb(word) != nullptr || find_event(name_id(word)) != nullptr));
-      }
+      for (const std::string_view alternative : words(limit.when))
+        for (std::string_view word : parts_between(alternative, "+")) {
+          if (word.starts_with(kCallPath)) word.remove_prefix(kCallPath.size());
+          INFO(preset.name << ": " << word);
+          CHECK((find_fault_verb(word) != nullptr || find_event(name_id(word)) != nullptr));
+        }
   }
 }
 
@@ -160,6 +161,144 @@ TEST_CASE("the presets of clusters round and replace values as their products do
   CHECK(preset_values("kind: zookeeper, like: zookeeper, snapCount: 0").integer("snapshot_after") == 2);
 }
 
+TEST_CASE("a product's common names set their counterparts, in the product's units") {
+  const std::string broker = "kind: broker, like: kafka, ",
+                    ring = "kind: quorum-store, count: 3, like: cassandra-4.1, ";
+  const std::string patroni = "kind: database, count: 2, like: patroni, ", sync = patroni + "synchronous_mode: true, ";
+  const std::string pooled = "kind: ambassador, calls: { other: {} }, like: haproxy, http-reuse: safe, ";
+  const std::string strategy = kConsumer + "partition.assignment.strategy: ";
+  for (const auto& [group, path, text] : std::vector<std::array<std::string, 3>>{
+           {broker + "log.retention.hours: 2", "retention", "2h"},
+           {broker + "log.retention.minutes: 5", "retention", "5min"},
+           {broker + "log.retention.ms: -1", "retention", "8760h"},
+           {broker + "log.flush.interval.ms: 200", "flush", "200ms"},
+           {strategy + "org.apache.kafka.clients.consumer.CooperativeStickyAssignor", "assignor", "cooperative-sticky"},
+           {strategy + "[RoundRobinAssignor, RangeAssignor]", "assignor", "round-robin"},
+           {kConsumer + "group.instance.id: worker-1", "static_members", "true"},
+           {"kind: etcd, like: etcd-3.5, auto-compaction-mode: revision, auto-compaction-retention: 50", "history",
+            "50"},
+           {patroni + "max_slot_wal_keep_size: 64", "slots.limit", "64MiB"},
+           {sync + "synchronous_commit: on", "commit", "synchronous"},
+           {sync + "synchronous_commit: remote_apply", "commit", "remote-apply"},
+           {sync + "synchronous_commit: local", "commit", "asynchronous"},
+           {patroni + "synchronous_commit: on", "commit", "asynchronous"},
+           {ring + "write_request_timeout_in_ms: 300", "timeout", "300ms"},
+           {ring + "read_request_timeout_in_ms: 400", "read_timeout", "400ms"},
+           {ring + "read_repair: BLOCKING", "read_repair", "blocking"},
+           {ring + "read_repair: NONE", "read_repair", "none"},
+           {pooled + "pool-purge-delay: 2500", "connection_pool.purge_interval", "2500ms"},
+           {pooled + "pool-purge-delay: 0", "connection_pool.max_requests_per_connection", "1"}}) {
+    INFO(group);
+    CHECK(preset_values(group).text(path) == text);
+  }
+  CHECK(proxy_policies("like: envoy, budget_percent: 25", "{ retry: {} }").has("retry_budget"));
+  CHECK_FALSE(preset_values(patroni + "max_slot_wal_keep_size: -1").has("slots.limit"));
+  for (const auto& [settings, path, text] : std::vector<std::array<std::string, 3>>{
+           {"like: nginx, hash: $request_uri consistent", "balance", "ring-hash"},
+           {"like: nginx, hash: $remote_addr", "balance", "client-hash"},
+           {"like: nginx, random: true", "balance", "random"},
+           {"like: nginx, random: two least_conn", "balance", "least-request choices=2"},
+           {"like: nginx, random: true, weight: [3, 1]", "balance", "weighted-round-robin"},
+           {"like: haproxy, balance: source", "balance", "client-hash"},
+           {"like: envoy, base_ejection_time: 10s", "outlier_detection.ejection", "10s..300s"},
+           {"like: envoy, base_ejection_time: 400s", "outlier_detection.ejection", "400s..400s"},
+           {"like: envoy, max_ejection_time: 60s", "outlier_detection.ejection", "30s..60s"},
+           {"like: envoy, retry_on: 5xx, budget_percent: 25", "retry_budget", "share of=25% at_least=3"},
+           {"like: envoy, retry_on: 5xx, budget_percent: { value: 5 }", "retry_budget", "share of=5% at_least=3"},
+           {"like: envoy, slow_start_window: 30s", "slow_start", "30s"}}) {
+    INFO(settings);
+    CHECK(proxy_policies(settings).text(path) == text);
+  }
+}
+
+TEST_CASE("a product's name that has no effect causes one warning at its place") {
+  const std::string proxy = "kind: ambassador, calls: { other: {} }, like: ";
+  for (const auto& [group, settings] : std::vector<std::pair<std::string, std::string>>{
+           {proxy + "envoy, ",
+            "idle_timeout: 0s;stream_idle_timeout: 5s;max_connection_duration: 1s;"
+            "consecutive_gateway_failure: 3"},
+           {proxy + "envoy, ", "budget_percent: 25"},
+           {proxy + "envoy, lb_policy: MAGLEV, ", "slow_start_window: 5s"},
+           {proxy + "envoy, retry_on: 5xx, budget_percent: 10, ", "max_retries: 0"},
+           {proxy + "nginx, ",
+            "proxy_http_version: 1.1;worker_connections: 768;keepalive_time: 1h;proxy_buffering: off;"
+            "send_timeout: 60"},
+           {proxy + "haproxy, ",
+            "mode: http;maxqueue: 9;timeout http-request: 5s;timeout http-keep-alive: 1s;"
+            "option http-server-close: true;pool-purge-delay: 1s"},
+           {"kind: broker, like: kafka, ",
+            "retention.bytes: -1;cleanup.policy: [compact, delete];"
+            "offsets.topic.replication.factor: 3"},
+           {"kind: broker, like: kafka, log.retention.ms: 5000, ", "log.retention.hours: 168"},
+           {kProducer, "retries: 3;transactional.id: one;buffer.memory: 1024;compression.type: lz4"},
+           {kConsumer, "group.id: one;fetch.min.bytes: 1;fetch.max.wait.ms: 500"},
+           {"kind: etcd, like: etcd-3.5, ", "quota-backend-bytes: 1024;auto-compaction-retention: 1h"},
+           {"kind: zookeeper, like: zookeeper, ", "initLimit: 10;minSessionTimeout: 4000;maxSessionTimeout: 9000"},
+           {"kind: database, count: 2, like: patroni, ",
+            "primary_start_timeout: 300;failsafe_mode: true;use_pg_rewind: true;synchronous_commit: remote_apply"},
+           {"kind: shard, like: redis, ",
+            "appendonly: yes;appendfsync: always;cluster-require-full-coverage: no;"
+            "min-replicas-to-write: 1"},
+           {"kind: quorum-store, count: 3, like: cassandra-4.1, ", "num_tokens: 16"},
+           {"kind: raft, like: mongodb, ", "heartbeatTimeoutSecs: 10;catchUpTimeoutMillis: -1;chainingAllowed: false"},
+           {"kind: mqtt-broker, like: mosquitto, ", "max_inflight_messages: 20;persistent_client_expiration: 2d"}})
+    for (const std::string_view setting : parts_between(settings, ";")) {
+      INFO(group << setting);
+      const std::string directory =
+          group.starts_with("kind: shard") ? "  map: { kind: shard-directory, shards: one }\n" : "";
+      const Scenario scenario = load(with_group(group + "\n    " + std::string(setting)) + directory);
+      REQUIRE(scenario.warnings.size() == 1);
+      CHECK(scenario.warnings.front().line == 6);
+      CHECK_THAT(scenario.warnings.front().text, Catch::Contains(std::string(setting.substr(0, setting.find(':')))) &&
+                                                     Catch::Contains("has no effect"));
+    }
+}
+
+TEST_CASE("Envoy's sections set the same as its plain names, and overrides reach into them") {
+  const std::string envoy =
+      "kind: ambassador, like: envoy, calls: { other: {} }, "
+      "retry_policy: { retry_on: '5xx,reset', num_retries: 4, retry_back_off: { base_interval: 0.1s } }, "
+      "health_checks: [{ timeout: 2s, interval: 3s, unhealthy_threshold: 5, healthy_threshold: 6, "
+      "tcp_health_check: {} }], outlier_detection: {}, "
+      "circuit_breakers: { thresholds: [{ max_requests: 7, retry_budget: {} }] }, "
+      "common_http_protocol_options: { idle_timeout: 4s, max_requests_per_connection: 8 }";
+  const ParameterValues values = preset_values(envoy), call = values.calls().front().policies;
+  CHECK(call.integer("retry.max_attempts") == 5);
+  CHECK(call.duration_range("retry.backoff") == DurationRange{100_ms, 1_s});
+  CHECK(call.has("outlier_detection"));
+  CHECK(call.text("retry_budget") == "share of=20% at_least=3");
+  for (const auto& [path, text] :
+       std::vector<std::pair<std::string, std::string>>{{"health_check.timeout", "2s"},
+                                                        {"health_check.interval", "3s"},
+                                                        {"health_check.unhealthy", "5"},
+                                                        {"health_check.healthy", "6"},
+                                                        {"health_check.type", "tcp"},
+                                                        {"health_check.fail_fast", "true"},
+                                                        {"limits.requests", "7"},
+                                                        {"connection_pool.idle_timeout", "4s"},
+                                                        {"connection_pool.max_requests_per_connection", "8"}})
+    CHECK(values.text(path) == text);
+  CHECK_FALSE(values.has("idle_timeout"));
+
+  const auto changed = [&](const std::string& path, const std::string& text) {
+    return preset_values(envoy, {"", {{"system.one." + path, text}}});
+  };
+  for (const std::string name : {"healthy_threshold", "health_checks.healthy_threshold"})
+    CHECK(changed(name, "9").integer("health_check.healthy") == 9);
+  CHECK(changed("outlier_detection.interval", "1s").calls().front().policies.text("outlier_detection.interval") ==
+        "1s");
+  CHECK_FALSE(changed("health_checks", "none").has("health_check"));
+}
+
+TEST_CASE("what a preset skips in a product's section causes a warning") {
+  for (const auto& [section, warning] : std::vector<std::pair<std::string, std::string>>{
+           {"retry_policy: { retry_on: 5xx, num_retrys: 2 }", "did you mean 'num_retries'"},
+           {"circuit_breakers: { thresholds: [{ max_requests: 1 }, { max_requests: 2 }] }", "only the first item"},
+           {"health_checks: [{ interval: 1s }]", "Envoy requires timeout"}})
+    CHECK_THAT(load(with_group("kind: ambassador, like: envoy, calls: { other: {} }, " + section)).warnings.str(),
+               Catch::Contains(warning));
+}
+
 TEST_CASE("a knob takes the product's values") {
   const Scenario scenario = load(with_group("kind: broker, like: kafka") +
                                  "knobs:\n  - { path: system.one.retention.ms, values: [-1, 1000] }\n"
@@ -192,6 +331,13 @@ TEST_CASE("a product's setting that is wrong or would be ignored is an error at 
            {"kind: ambassador, like: haproxy, timeout server: 25d" + call, "at most"},
            {"kind: ambassador, like: nginx, proxy_next_upstream: http_418" + call, "'http_418' is not modelled"},
            {"kind: ambassador, like: envoy, num_retries: 3" + call, "retry_on"},
+           {"kind: ambassador, like: envoy, retry_policy: 5xx" + call, "expected a map"},
+           {"kind: ambassador, like: envoy, retry_on: 5xx, retry_policy: { retry_on: reset }" + call, "two spellings"},
+           {"kind: ambassador, like: envoy, max_ejection_time: 1s" + call, "at least base_ejection_time"},
+           {"kind: ambassador, like: nginx, random: three" + call, "expected true, two"},
+           {"kind: ambassador, like: nginx, hash: $uri, least_conn: true" + call, "keep only one"},
+           {kConsumer + "partition.assignment.strategy: com.example.Mine", "expected RangeAssignor"},
+           {"kind: etcd, like: etcd-3.5, auto-compaction-mode: revision, auto-compaction-retention: 1h", "revisions"},
            {"kind: ambassador, like: haproxy, retries: 1, calls: { other: { retry: none } }", "also sets"}}) {
     INFO(group);
     const auto scenario = try_load(with_group(group));

@@ -8,6 +8,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/call_defaults.h"
+#include "scenario/language/product_sections.h"
 #include "scenario/language/settings.h"
 #include "services/calls/policies.h"
 #include "text/words.h"
@@ -59,10 +60,11 @@ bool use_product_name(const YamlNode& root, std::string& path, std::string& text
     });
     if (setting.name.empty() || (setting.path != own && formula == preset->values.end())) continue;
     // A product's setting may also stand in the call, where no path names it.
-    if (names_policy(keys) && call_policies.find(setting.name) == nullptr &&
-        node_at_keys(*group, {"calls", std::string(keys[3]), std::string(setting.name)}) != nullptr)
+    const YamlNode* call = names_policy(keys) ? node_at_keys(*group, {"calls", std::string(keys[3])}) : nullptr;
+    if (const auto in_call = call != nullptr ? written_keys(*preset, setting, *call) : std::vector<std::string>();
+        !in_call.empty() && call_policies.find(in_call.front()) == nullptr)
       return false;
-    if (group->find(setting.name) == nullptr) continue;
+    if (written_keys(*preset, setting, *group).empty()) continue;
     if (setting.path != own) text = formula_input(*preset, *formula, setting.name, text);
     path = fmt::format("system.{}.{}", keys[1], setting.name);
     return !text.empty();

@@ -10,6 +10,8 @@
 #include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/language/product_sections.h"
+#include "scenario/language/setting_aliases.h"
 #include "services/calls/policies.h"
 #include "text/ascii.h"
 #include "text/words.h"
@@ -115,6 +117,8 @@ class PresetWriter {
         product_(preset.parameters()) {}
 
   void apply() {
+    for (YamlNode* holder : {&map_, only_call()})
+      if (holder != nullptr) flatten_product_sections(load_.reporter, preset_, *holder, holder != &map_);
     for (const ProductSetting& setting : preset_.settings) read(setting);
     if (preset_.objections != nullptr) report(preset_.objections(product_));
     for (const ProductSetting& setting : preset_.settings) drop_if_idle(setting);
@@ -135,7 +139,7 @@ class PresetWriter {
       const auto named = std::ranges::find_if(names, [&](std::string_view name) { return places_.contains(name); });
       const Place place = named != names.end() ? places_.at(*named) : place_;
       if (objection.is_warning) {
-        load_.reporter.warning(place, objection.text, std::string(kProductRefusalNote));
+        load_.reporter.warning(place, objection.text, std::string(objection.note));
         continue;
       }
       load_.reporter.error(place, objection.text);
@@ -152,7 +156,7 @@ class PresetWriter {
       if (given_.contains(setting.name) && has_name(setting.name, condition.settings) && warning.value_or("").empty())
         warning = condition.is_met(product_)
                       ? ""
-                      : fmt::format("'{}' has no effect without {}", setting.name, condition.needs);
+                      : fmt::format("'{}' has no effect {} {}", setting.name, condition.preposition, condition.needs);
     if (warning) load_.conditional.emplace_back(given_.at(setting.name).key_place, *warning);
     if (warning.value_or("").empty()) return;
     given_.erase(setting.name);
@@ -219,16 +223,18 @@ class PresetWriter {
   }
 
   // A proxy's settings may also stand in its call, unless a call policy has the same name.
-  void take(std::string_view name) {
+  void take(const ProductSetting& setting, std::string_view name) {
     const bool may_be_in_call =
         call_policies.find(name) == nullptr &&
         std::ranges::any_of(preset_.values, [](const PresetValue& value) { return value.path.starts_with(kCallPath); });
     for (YamlNode* holder : {&map_, may_be_in_call ? only_call() : nullptr}) {
       const YamlEntry* entry = holder != nullptr ? holder->find(name) : nullptr;
       if (entry == nullptr) continue;
-      if (!given_.emplace(name, *entry).second)
+      if (const auto [first, is_new] = given_.emplace(setting.name, *entry); !is_new)
         load_.reporter.error(entry->key_place,
-                             fmt::format("{} is set for both the group and its call; remove one", in_quotes(name)));
+                             first->second.key == name
+                                 ? fmt::format("{} is set for both the group and its call; remove one", in_quotes(name))
+                                 : two_spellings_text(first->second.key, name));
       erase(*holder, name);
     }
   }
@@ -239,16 +245,21 @@ class PresetWriter {
   }
 
   void read(const ProductSetting& setting) {
-    if (!setting.name.empty()) take(setting.name);
+    for (const std::string_view name : setting.names()) take(setting, name);
     const auto given = given_.find(setting.name);
     if (given == given_.end()) {
       // A wrong value is reported when the group is read.
       const YamlEntry* written = setting.path.empty() ? nullptr : written_at(setting.path);
-      if (written != nullptr && written->value.is_text() && setting.path.ends_with(written->key) &&
-          product_.set(setting.key(), written->value.text))
+      if (written == nullptr || !setting.path.ends_with(written->key)) return;
+      const bool is_section = written->value.is_map() && preset_.target(setting.path).type == ParameterType::section;
+      if ((is_section || written->value.is_text()) &&
+          product_.set(setting.key(), is_section ? "true" : written->value.text))
         mark_given(setting, *written);
       return;
     }
+    if (!setting.no_effect.empty())
+      return load_.reporter.warning(given->second.key_place,
+                                    fmt::format("'{}' has no effect: {}", given->second.key, setting.no_effect));
     const Parameter& parameter = *product_.declared().find(setting.name);
     YamlNode node = given->second.value;
     if (parameter.type == ParameterType::text && node.is_list() &&
@@ -318,14 +329,16 @@ class PresetWriter {
 
 // A product's name for a setting means nothing without the preset.
 void refuse_product_names(LoadContext& load, const Preset& preset, const NodeKind& kind, YamlNode& map) {
-  for (const ProductSetting& setting : preset.settings) {
-    const YamlEntry* entry = map.find(setting.name);
-    if (entry == nullptr || setting.name.empty() || kind.parameters->find(preset.full_path(setting.name)) != nullptr)
-      continue;
-    load.reporter.error(entry->key_place, fmt::format("unknown key {}: it is a setting of `like: {}`",
-                                                      in_quotes(setting.name), preset.name));
-    erase(map, setting.name);
-  }
+  for (const ProductSetting& setting : preset.settings)
+    for (const std::string_view name : setting.names()) {
+      const YamlEntry* entry = map.find(name);
+      if (entry == nullptr || kind.parameters->find(preset.full_path(name)) != nullptr) continue;
+      // Such a key is more likely a call policy in the wrong place, and gets the hint for that.
+      if (setting.type == ParameterType::section && call_policies.find(name) != nullptr) continue;
+      load.reporter.error(entry->key_place,
+                          fmt::format("unknown key {}: it is a setting of `like: {}`", in_quotes(name), preset.name));
+      erase(map, name);
+    }
 }
 
 }  // namespace

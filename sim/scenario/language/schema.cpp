@@ -405,12 +405,16 @@ void add_product_settings(Json& group, const Preset& preset) {
     }
     holders = {&group["properties"]["calls"]["additionalProperties"]["anyOf"][0]["properties"], &group["properties"]};
   }
+  std::vector<std::pair<std::string, bool>> names;
+  for (const ProductSetting& setting : preset.settings)
+    for (const std::string_view name : setting.names()) names.emplace_back(name, setting.no_effect.empty());
   for (Json* properties : holders)  // the inner one first: a new key moves what its object contains
-    for (const ProductSetting& setting : preset.settings) {
-      const std::string name(setting.name);
-      if (name.empty() || (properties != holders.back() && call_policies.find(name) != nullptr)) continue;
-      Json schema = {{"type", {"string", "number", "boolean", "array", "object"}},
-                     {"description", fmt::format("Alias of a setting, with `like: {}`", preset.name)}};
+    for (const auto& [name, has_effect] : names) {
+      if (properties != holders.back() && call_policies.find(name) != nullptr) continue;
+      Json schema = {
+          {"type", {"string", "number", "boolean", "array", "object"}},
+          {"description", fmt::format("{}, with `like: {}`",
+                                      has_effect ? "Alias of a setting" : "Accepted without effect", preset.name)}};
       // The kind's setting of the same name also takes the product's spelling of its values.
       if (properties->contains(name)) {
         const Json own = (*properties)[name];

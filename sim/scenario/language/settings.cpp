@@ -18,6 +18,7 @@
 #include "scenario/language/language.h"
 #include "scenario/language/manifest_fragment.h"
 #include "scenario/language/manifest_names.h"
+#include "scenario/language/product_sections.h"
 #include "scenario/language/setting_argument.h"
 #include "services/calls/policies.h"
 #include "text/quoted.h"
@@ -322,13 +323,20 @@ std::optional<Setting> find_product_setting(const YamlNode& root, std::string_vi
     for (const Preset& preset : presets()) {
       if (preset_named(group.value, preset.section) != &preset) continue;
       for (const ProductSetting& product : preset.settings) {
-        if (product.name.empty() || path != fmt::format("system.{}.{}", group.key, preset.full_path(product.name)))
-          continue;
+        const std::vector<std::string_view> names = product.names();
+        const auto name = std::ranges::find_if(names, [&](std::string_view one) {
+          return path == fmt::format("system.{}.{}", group.key, preset.full_path(one));
+        });
+        if (name == names.end()) continue;
         Setting setting;
         setting.keys = {"system", group.key};
         if (!preset.section.empty()) setting.keys.emplace_back(preset.section);
-        setting.keys.emplace_back(product.name);
-        setting.parameter = preset.parameters().find(product.name);
+        // The value replaces the file's, whichever name or section that has.
+        std::vector<std::string> keys = written_keys(preset, product, *node_at_keys(root, setting.keys));
+        if (keys.empty()) keys.emplace_back(*name);
+        setting.keys.insert(setting.keys.end(), keys.begin(), keys.end());
+        setting.is_optional = product.type == ParameterType::section;
+        if (!setting.is_optional) setting.parameter = preset.parameters().find(product.name);
         setting.spelling = {std::string(path), setting.keys, setting.keys.back()};
         return setting;
       }
