@@ -2,8 +2,8 @@
 
 Usage: recheck_limits.py PROGRAM DRAFT...
 
-Each named run is repeated with `orrery run`, and its requests are counted in the run file. Then the whole matrix is made
-for a scenario that has the named value. A limit that is said to change nothing is tried at fixed values.
+Each named run is repeated with `orrery run`, and its requests are counted in the run file. Then the whole matrix is
+made with the named value. A limit that is said to change nothing is tried at fixed values.
 """
 import json
 import shlex
