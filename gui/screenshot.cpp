@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include <QCoreApplication>
 #include <QTimer>
 
 #include "commands/common/console.h"
@@ -58,6 +59,9 @@ int write(MainWindow& window, const WindowCommand& command) {
                 ? QStringLiteral("an SVG screenshot shows the stage: specify a scenario or run file")
                 : window.room()->stage().exportPicture(command.screenshot);
   } else if (command.isTraces) {
+    // The report is new, and each of its nested layouts asks the next outer one for room in a further event.
+    constexpr int kNestedLayoutsMax = 8;
+    for (int i = 0; i < kNestedLayoutsMax; ++i) QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     error = window.importDialog().error();
     if (error.isEmpty()) error = saveImage(command.screenshot, window.importDialog().grab());
   } else {
