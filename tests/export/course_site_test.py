@@ -31,6 +31,12 @@ class CourseSite(ProgramTest):
     def course(self) -> dict:
         return json.loads((self.folder / "site/index.html").read_text().removeprefix(ELEMENT).partition("<")[0])
 
+    def test_a_manual_of_the_lecturer_stays(self) -> None:
+        self.choose("cqrs/first-own-write")
+        own = self.write("site/manual/start/concepts.html", "Mine")
+        self.assertIn("manual is left out", self.export())
+        self.assertEqual(own.read_text(), "Mine")
+
     @suite.slow
     def test_it_has_the_chosen_items_in_order_and_only_their_public_files(self) -> None:
         published, _, left_out = self.export().partition("Left out")

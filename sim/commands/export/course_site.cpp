@@ -360,6 +360,16 @@ PublishedNames names_in(const fs::path& site) {
   return {texts_at("names"), texts_at("aliases")};
 }
 
+// Relative to the site.
+std::vector<std::string> files_below(const fs::path& site, std::string_view folder) {
+  std::vector<std::string> names;
+  std::error_code absent;
+  for (const fs::directory_entry& entry : fs::recursive_directory_iterator(site / folder, absent))
+    if (entry.is_regular_file() && !entry.path().filename().string().starts_with('.'))
+      names.push_back(entry.path().lexically_relative(site).string());
+  return names;
+}
+
 void copy_prebuilt(const fs::path& site, const std::string& element, output::OutputFolder& out) {
   for (const char* name : {"index.html", "orrery.html"}) {
     std::string html = content_of(site / name);
@@ -367,12 +377,13 @@ void copy_prebuilt(const fs::path& site, const std::string& element, output::Out
     out.add(name, html.replace(start, html.find('<', start) - start, element));
   }
   for (const char* name : {"engine.bin", "licences.txt"}) out.copy(name, site / name);
-  for (const char* folder : {"manual", "pyodide", "relink"}) {
-    std::error_code absent;
-    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(site / folder, absent))
-      if (entry.is_regular_file() && !entry.path().filename().string().starts_with('.'))
-        out.copy(entry.path().lexically_relative(site), entry.path());
-  }
+  for (const char* folder : {"pyodide", "relink"})
+    for (const std::string& name : files_below(site, folder)) out.copy(name, site / name);
+  // The site works without the manual, so the lecturer's own files of the same names come first.
+  const std::vector<std::string> manual = files_below(site, "manual");
+  if (!out.check(manual)) return print("Orrery's manual is left out, because the folder 'manual' has files of yours.
+");
+  for (const std::string& name : manual) out.copy(name, site / name);
 }
 
 void write_site(const std::string& path, const std::string& folder, std::uint64_t seed) {
