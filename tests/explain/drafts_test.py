@@ -63,6 +63,14 @@ class Drafts(ProgramTest):
         self.assertIn("1. Fallback", read)
         self.assertNotIn("assumes", read)
 
+    @suite.slow
+    def test_a_price_names_a_goal_that_is_still_missed(self) -> None:
+        for limit, is_missed in ("1ms", True), ("1s", False):
+            text = self.text("explain", DRAFT + hang("2s..8s") + f"expect: [p99 latency of users <= {limit}]\n")
+            first_remedy = text.partition("1. Fallback")[2].partition("lesson")[0]
+            self.assertIn("price", first_remedy)
+            self.assertEqual("even so, the expectation on p99 latency" in first_remedy, is_missed)
+
     def test_a_hung_write_can_only_fail_sooner(self) -> None:
         text = self.text("explain", DRAFT.replace("Pay.Charge", "POST /charge") + hang("2s..8s"))
         self.assertRegex(text, r"a timeout of .* on web → pay ended the waits, but 1\d\d requests failed")

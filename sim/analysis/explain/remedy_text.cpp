@@ -180,6 +180,17 @@ std::vector<std::string> price_in_relatives(const Plan& plan, const Plans& plans
   return texts;
 }
 
+// The first goal that the run misses with and without the remedy. A goal that only the remedy misses is
+// measured_price's.
+std::string goal_still_missed(const RunResult& original, const RunResult& changed, const Scenario& scenario) {
+  for (const RunFinding& found : changed.findings)
+    if (const Expectation* missed = expectation_of(found, scenario); missed != nullptr && is_goal(*missed) &&
+                                                                     missed->variant.empty() &&
+                                                                     whole_harm(found, original.findings).amount != 0)
+      return "even so, " + harm_text(whole_harm(found, changed.findings));
+  return {};
+}
+
 // An invariant that the design promised, and that no other has replaced.
 std::vector<std::string> guarantees_given_up(const RunResult& original, const RunResult& changed) {
   const auto promised_only_by = [](const RunResult& one, const RunResult& other) {
@@ -232,6 +243,9 @@ Remedy remedy_of(const Plan& plan, const Plans& plans, const std::vector<Inquiry
   const Scenario changed = reruns.load({remedy.overrides}).value();
   for (std::string& premise : premises_of(reruns.system(), system_of(changed.groups.front().values)))
     price.push_back(std::move(premise));
+  if (std::string goal = goal_still_missed(*reruns.result(), *reruns.result({remedy.overrides}), reruns.scenario());
+      !goal.empty())
+    price.push_back(std::move(goal));
   remedy.price = price.empty() ? "none showed in this run" : fmt::to_string(fmt::join(price, "; "));
   return remedy;
 }

@@ -27,7 +27,11 @@ std::optional<Window> undisturbed_period(const Scenario& scenario, const Expecta
   }
   const auto times = resolve_times(scenario.faults, seed);
   if (scenario.nemesis || !times) return std::nullopt;
-  const auto is_inside = [&](Instant time) { return period.begin < time && time < period.end; };
+  // A period that `during` begins with a change shows the reaction to it, unless the run has no earlier state.
+  const auto is_inside = [&](Instant time) {
+    const bool begins_period = figure.during && time == period.begin && time > Instant::start();
+    return begins_period || (period.begin < time && time < period.end);
+  };
   for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
     const auto& [strike, end] = times->of(i);
     const bool repeats = scenario.faults[i].schedule.kind == FaultSchedule::Kind::every;
