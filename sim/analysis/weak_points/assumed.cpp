@@ -117,12 +117,14 @@ class LimitInquiry {
     return true;
   }
 
+  // The light must stay the same too. Otherwise the result would often be a single failed request.
   LimitChange nearest(LimitChange change, std::span<const std::string> nearer) const {
     while (!nearer.empty()) {
       const std::size_t middle = nearer.size() / 2;
       const std::vector<Cell> results = trials_.with_faults({{limit_.path, nearer[middle]}}, {&change.cell, 1});
       const bool is_same = !results.empty() && has_changed(report_.cells[change.cell], results.front()) &&
-                           results.front().surprise == change.result.surprise;
+                           results.front().surprise == change.result.surprise &&
+                           results.front().effect.light() == change.result.effect.light();
       if (is_same) change = {change.cell, nearer[middle], results.front()};
       nearer = is_same ? nearer.subspan(middle + 1) : nearer.first(middle);
     }
