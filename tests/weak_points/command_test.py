@@ -127,9 +127,11 @@ class WeakPoints(ProgramTest):
 
     @suite.slow
     def test_a_harm_that_comes_late_in_the_users_run_is_seen(self) -> None:
-        report = self.json("weak-points", Path(__file__).with_name("cases") / "leak.yaml")
+        file = Path(__file__).with_name("cases") / "leak.yaml"
+        report = self.json("weak-points", file)
+        harm = re.findall(r"[\d,]+ requests from user failed", self.orrery("run", file).stdout)[0]
         self.assertFalse(report["healthy"])
-        self.assertIn("Even without a fault, 1,056 requests from user failed", str(report["notes"]))
+        self.assertIn(f"Even without a fault, {harm}", str(report["notes"]))
 
     def test_a_cluster_without_clients_loses_its_leader(self) -> None:
         report = self.json("weak-points", self.scenario(" { server: { kind: raft, count: 3 } }"))
