@@ -4,9 +4,11 @@
 #include <fmt/ranges.h>
 
 #include "editing/setting_field.h"
+#include "editing/yaml_patch.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/language/manifest_edit.h"
 #include "scenario/language/manifest_fragment.h"
 #include "scenario/language/setting_argument.h"
 #include "scenario/language/settings.h"
@@ -51,26 +53,24 @@ tl::expected<Setting, SettingError> editableSetting(const YamlNode& root, std::s
   return added;
 }
 
-// What a manifest in the group gives at the keys, and below them.
-std::vector<ManifestValue> manifestValuesAt(const YamlNode& root, const YamlPath& keys) {
-  const YamlNode* group = yaml_at(root, {keys[0], keys[1]});
-  std::vector<ManifestValue> values = manifest_values(group != nullptr ? *group : empty_map());
-  const std::string path = fmt::format("{}.", fmt::join(keys.begin() + 2, keys.end(), "."));
-  std::erase_if(values, [&](const ManifestValue& one) { return !(one.path + ".").starts_with(path); });
-  for (ManifestValue& one : values) one.keys.insert(one.keys.begin(), keys.begin(), keys.begin() + 2);
-  return values;
-}
+// A map in the file, and the keys of the setting that it gives: the whole system, or a value in a variant.
+struct SettingHolder {
+  YamlPath inFile{"system"}, keys{"system"};
+};
 
-// Points `keys` at the manifest's own key if that can take the new value. Otherwise removes what the manifest gives.
-EditedText withoutOtherSpellings(EditedText text, const YamlNode& file, YamlPath& keys) {
-  const std::vector<ManifestValue> given = manifestValuesAt(file, keys);
-  if (given.size() == 1 && given.front().is_direct && keys_from_path(given.front().path).size() + 2 == keys.size()) {
-    keys = given.front().keys;
-    return text;
-  }
-  for (const ManifestValue& one : given)
-    if (text) text = without_yaml_key(*text, one.keys);
-  return text;
+// The text after a change of a group that is written as a manifest. No value if the declared keys take the change.
+std::optional<EditedText> withManifestChanged(const std::string& text, const SettingHolder& holder,
+                                              const Setting& setting, const std::string& yaml) {
+  YamlNode file = parse_map(text).value_or(empty_map()), alone = empty_map();
+  const std::optional<YamlNode> given = parse_map("value: " + yaml);
+  const YamlNode* old = yaml_at(file, holder.inFile);
+  if (!given || old == nullptr || !old->is_map()) return std::nullopt;
+  node_made_at(alone, holder.keys) = *old;
+  const std::string path = fmt::format("{}", fmt::join(setting.keys.begin() + 2, setting.keys.end(), "."));
+  const YamlNode* value = yaml.empty() ? nullptr : child(*given, "value");
+  if (!change_manifest(alone.find("system")->value, setting.keys[1], path, value)) return std::nullopt;
+  node_made_at(file, holder.inFile) = node_made_at(alone, holder.keys);
+  return with_tree(text, file);
 }
 
 }  // namespace
@@ -102,11 +102,13 @@ const NodeKind* kindOfGroup(const YamlNode& root, const std::string& group) {
 std::optional<std::string> givenValue(const YamlNode& root, std::string_view path) {
   const auto setting = editableSetting(root, path);
   const YamlNode* node = setting ? node_at_keys(root, setting->keys) : nullptr;
-  YamlNode group;
-  if (setting && may_be_in_manifest(*setting) && yaml_at(root, {"system", setting->keys[1], "deployment"}) != nullptr) {
-    group = *yaml_at(root, {"system", setting->keys[1]});
-    translate_manifest(group);
-    node = node_at_keys(group, {setting->keys.begin() + 2, setting->keys.end()});
+  YamlNode translated = empty_map();
+  if (setting && may_be_in_manifest(*setting) && child(root, "system") != nullptr) {
+    Reporter unread;
+    LoadContext load{unread, {}};
+    put(translated, "system", *child(root, "system"));
+    translate_manifests(load, translated);
+    node = node_at_keys(translated, setting->keys);
   }
   if (node == nullptr || node->kind == YamlNode::Kind::nothing) return std::nullopt;
   return setting->spelling.from_file(override_text(*node));
@@ -149,6 +151,7 @@ EditedText withSetting(const std::string& text, const std::string& variant, std:
   }
   EditedText edited = text;
   YamlPath keys = withPositions(*file, setting->keys);
+  std::optional<SettingHolder> holder = SettingHolder();
   const std::string declared = spell_path(*root, path).declared;
   const auto [position, changes] = settingsOfVariant(*file, variant);
   for (const YamlEntry& change : changes) {
@@ -158,17 +161,20 @@ EditedText withSetting(const std::string& text, const std::string& variant, std:
       // Without its entry the variant would have the file's value, not the default.
       const std::string_view fallback = setting->parameter != nullptr ? setting->parameter->default_text : "";
       keys = inVariant;
+      holder.reset();
       if (yaml.empty() || setting->argument.of != nullptr) value = yaml;
       if (value.empty()) value = scalar_yaml(fallback.empty() ? "none" : setting->spelling.to_file(fallback));
     } else if (declared.starts_with(set + ".")) {
+      holder = {inVariant, keys_from_path(set)};
       keys = inVariant;
       keys.insert(keys.end(), setting->keys.begin() + std::ssize(keys_from_path(set)), setting->keys.end());
     } else if (set.starts_with(declared + ".") && edited) {
       edited = without_yaml_key(*edited, inVariant);
     }
   }
-  if (may_be_in_manifest(*setting) && keys == setting->keys) edited = withoutOtherSpellings(edited, *file, keys);
   if (!edited) return edited;
+  if (may_be_in_manifest(*setting) && holder)
+    if (auto changed = withManifestChanged(*edited, *holder, *setting, value)) return *std::move(changed);
   return value.empty() ? without_yaml_key(*edited, keys) : with_yaml_value(*edited, keys, value);
 }
 

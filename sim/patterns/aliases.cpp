@@ -12,7 +12,9 @@ namespace orrery {
 namespace {
 
 std::string without_unit(std::string_view value) {
-  if (const auto duration = read_duration(value)) return fmt::format("{}", duration->seconds());
+  // Duration::seconds() multiplies, and so gives 60.00000000000001 for a minute.
+  if (const auto duration = read_duration(value))
+    return fmt::format("{}", static_cast<double>(duration->nanoseconds()) / 1e9);
   return std::string(value.substr(0, value.find('%')));
 }
 

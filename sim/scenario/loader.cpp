@@ -101,7 +101,7 @@ class Loader {
     std::string text;
     for (const ReadVariant& variant : variants) {
       YamlNode root = *root_;
-      apply_variant(root, variant, reporter_);
+      apply_variant(load, root, variant);
       resolve_aliases(load, root);
       text += variant.variant.id + "\n";
       for (const std::string_view key : {"run_for", "warm_up", "network", "call_defaults", "system", "faults", "nemesis", "expect"})
@@ -202,31 +202,31 @@ class Loader {
         (std::ranges::any_of(overrides_, is_default) ||
          (variant != nullptr && std::ranges::any_of(variant->changes, is_default))))
       put(root, kCallDefaults, empty_map());
-    if (variant != nullptr) apply_variant(root, *variant, found);
-    for (const Override& one : overrides_) change_setting(root, one, found);
+    if (variant != nullptr) apply_variant(load, root, *variant);
+    for (const Override& one : overrides_) change_setting(load, root, one);
     if (variant != nullptr || !overrides_.empty()) drop_lost_knobs(root, file);
     resolve_aliases(load, root);
     apply_call_defaults(load, root);
     std::vector<Caveat> caveats = apply_presets(load, root);
     derive_settings(root);
     Scenario scenario = read_scenario(load, root, variant != nullptr ? variant->variant.id : "");
+    std::ranges::move(manifest_caveats(load, root), std::back_inserter(caveats));
     scenario.caveats = std::move(caveats);
     conditional_.insert(conditional_.end(), load.conditional.begin(), load.conditional.end());
     return scenario;
   }
 
-  static void apply_variant(YamlNode& root, const ReadVariant& variant, Reporter& found) {
+  static void apply_variant(LoadContext& load, YamlNode& root, const ReadVariant& variant) {
     std::map<std::string, std::string_view> spellings;
     for (const ReadVariant::Change& change : variant.changes) {
       const auto [first, is_new] = spellings.emplace(spell_path(root, change.path).declared, change.path);
-      if (!is_new) found.error(change.path_place, two_spellings_text(first->second, change.path));
-      change_setting(root, {change.path, change.path_place, change.value}, found);
+      if (!is_new) load.reporter.error(change.path_place, two_spellings_text(first->second, change.path));
+      change_setting(load, root, {change.path, change.path_place, change.value});
     }
   }
 
-  static void change_setting(YamlNode& root, const Override& change, Reporter& found) {
-    LoadContext load{found, {}};
-    translate_manifests(load, root);  // apply_setting would drop the warnings
+  static void change_setting(LoadContext& load, YamlNode& root, const Override& change) {
+    translate_manifests(load, root);  // the messages are about the file as it is written
     const auto setting = find_setting(root, change.path, &change.value);
     if (setting) {
       apply_setting(root, *setting, change.value);
@@ -235,7 +235,7 @@ class Loader {
     Place place = change.path_place;
     place.column += static_cast<int>(setting.error().offset);
     const std::string hint = path_hint(root, change.path);
-    found.error(place, setting.error().text, hint.empty() ? setting.error().note : hint);
+    load.reporter.error(place, setting.error().text, hint.empty() ? setting.error().note : hint);
   }
 
   void check_choice(const std::vector<ReadVariant>& variants) {

@@ -47,7 +47,7 @@ TEST_CASE("a form reads and changes a deployment that has the names of Kubernete
   CHECK(givenValue(root, probe + ".period") == "5s");
   CHECK(givenValue(root, probe + ".periodSeconds") == "5");
   CHECK(changed("system.web.count", "4", {}, text).find("replicas: 4") != std::string::npos);
-  CHECK(changed(probe + ".period", "2s", {}, text).find("{ periodSeconds: 2s }") != std::string::npos);
+  CHECK(changed(probe + ".period", "2s", {}, text).find("{ periodSeconds: 2 }") != std::string::npos);
   CHECK(changed("system.web.deployment.autoscale", "", {}, changed(probe, "", {}, text)) == head + "      replicas: 3\n");
 }
 

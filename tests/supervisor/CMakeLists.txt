@@ -1,5 +1,6 @@
 orrery_python_test("supervisor: autoscaling" autoscale_test.py)
 orrery_python_test("supervisor: language" language_test.py)
+orrery_python_test("supervisor: pasted manifests" manifest_test.py)
 orrery_python_test("supervisor: spare nodes" spares_test.py)
 orrery_python_test("supervisor: resources" resources_test.py)
 orrery_python_test("supervisor: rollouts" rollout_test.py)

@@ -18,15 +18,15 @@ system:
 DECLARED = """{ kind: service, count: 2, service_time: 200ms, deployment: {
     start_time: 1s, grace: 3s, pre_stop: 2s, rolling_update: { max_surge: 50%, max_unavailable: 0, min_ready: 1s },
     resources: { requests: { cpu: 250m, memory: 128MB }, limits: { cpu: 0.9, memory: 1024Mi } },
-    liveness_probe: { queued: false, initial_delay: 2s, period: 4s }, memory: { base: 100Mi },
+    liveness_probe: { type: tcp, initial_delay: 2s, period: 4s }, memory: { base: 100Mi },
     readiness_probe: { period: 1s, timeout: 2s, success_threshold: 2, failure_threshold: 1 },
     autoscale: { min: 2, max: 8, cpu: 70%, scale_down: { stabilization: 20s },
       scale_up: { select: min, instances: 1, instances_period: 10s, percent: 200%, percent_period: 1min } } } }
 """
 SAME_OVERRIDES = [
-    ("livenessProbe.periodSeconds=3", "liveness_probe.period=3s"),
-    ("livenessProbe=none", "liveness_probe=none"),
-    ("startupProbe={ periodSeconds: 2, tcpSocket: {} }", "startup_probe={ period: 2s, queued: false }"),
+    ("readinessProbe.periodSeconds=3", "readiness_probe.period=3s"),
+    ("readinessProbe=none", "readiness_probe=none"),
+    ("startupProbe={ periodSeconds: 2, tcpSocket: {} }", "startup_probe={ period: 2s, type: tcp }"),
     ("lifecycle.preStop.sleep.seconds=1", "pre_stop=1s"),
     ("terminationGracePeriodSeconds=1", "grace=1s"),
     ("strategy.rollingUpdate.maxSurge=1", "rolling_update.max_surge=1"),
@@ -46,11 +46,16 @@ ERRORS = {
     "deployment: { livenessProbe: { httpGet: {}, ^tcpSocket: {} } }": "only one of",
     "deployment: { grace: 1s, ^terminationGracePeriodSeconds: 1 }": "under another name",
     "count: 2, deployment: { ^replicas: 3 }": "under another name",
-    "deployment: { strategy: { type: ^Recreate } }": "expected 'RollingUpdate'",
-    "deployment: { rolling_update: { type: ^Recreate } }": "`max_surge: 0` with `max_unavailable: 100%`",
-    "deployment: { containers: ^[{ name: a }, { name: b }] }": "`beside`",
+    "deployment: { strategy: { type: ^BlueGreen } }": "expected 'RollingUpdate' or 'Recreate'",
+    "deployment: { containers: ^[] }": "a list of containers",
+    "deployment: { containers: [{ name: a, ^schedulerName: b }] }": "Kubernetes has this key in PodSpec",
+    "deployment: { containers: [{ name: a }, { name: b, ^workingDirr: c }] }": "did you mean 'workingDir'",
+    "deployment: { template: { spec: { ^hostNetwrk: true } } }": "did you mean 'hostNetwork'",
+    "deployment: { kind: Deployment, ^paused: true }": "Kubernetes has this key in DeploymentSpec",
+    "deployment: { kind: List, items: [{ kind: Deployment }, ^{ kind: Deployment }] }": "only one Deployment",
+    "deployment: { metrics: [^{ type: External, external: {} }] }": "autoscale.lag",
+    "deployment: { autoscale: { scale_up: { further_limits: ^2 per day } } }": "10 per 1min",
     "deployment: { metrics: [^{ type: External }] }": "autoscale.lag",
-    "deployment: { lifecycle: { preStop: { ^exec: { command: [drain] } } } }": "pre_stop: 5s",
     "deployment: { resources: { limits: { memory: ^400m } } }": "write 'Mi' or 'M'",
     "deployment: { minReplicas: ^5, maxReplicas: 4 }": "must not exceed max",
     "deployment: { lifecycle: { preStop: { ^sleep: {} } } }": "{ seconds: ... }",
@@ -104,7 +109,7 @@ class Language(ProgramTest):
         hook = "lifecycle: { preStop: { sleep: { seconds: 0 } } }"
         text = f"{HEAD}{{ kind: service, deployment: {{ replicas: 3, {hook} }} }}"
         self.orrery("explain", self.write("a.yaml", text), "--jobs", 1, "--apply", 1, "-o", "b.yaml")
-        self.assertRegex((self.folder / "b.yaml").read_text(), r"replicas: 3, .* seconds: 2s")
+        self.assertRegex((self.folder / "b.yaml").read_text(), r"replicas: 3, .* seconds: 2 ")
 
     def test_a_knob_cannot_range_from_a_count_to_a_percentage(self) -> None:
         text = f"{HEAD}{DECLARED}knobs: [{{ path: {SECTION}.rolling_update.max_surge, range: 1..50% }}]"

@@ -72,6 +72,14 @@ void check_requests(LoadContext& load, const YamlNode& written, const GroupSpec&
           section->key_place,
           fmt::format("the autoscaler of '{}' cannot scale by {}, because this group lacks '{}', as in Kubernetes",
                       group.beside, name, path));
+    // The default target counts too, so no SettingCondition can say this.
+    const std::string of = fmt::format("deployment.autoscale.{}_of", name);
+    if (const YamlEntry* entry = entry_at(written, of); entry != nullptr && !entry->value.is_none()) {
+      const std::vector<ScalingTarget> targets = deployment::read_autoscale_settings(group.values).targets;
+      const bool has_target = std::ranges::count(targets, metric, &ScalingTarget::metric) > 0;
+      load.conditional.emplace_back(
+          entry->key_place, has_target ? "" : fmt::format("'{}' has no effect without a target for {}", of, name));
+    }
   }
 }
 

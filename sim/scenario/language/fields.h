@@ -18,6 +18,13 @@ namespace orrery {
 
 struct ReadVariant;
 
+// Where a run differs from what the manifest asks for. It applies while the setting at `path` has the value `when`.
+// An absent setting has the value `none`, and an empty `when` stands for any other. Without a path, it always applies.
+struct ManifestCaveat {
+  std::string group, text;
+  std::string path = "deployment", when = {};
+};
+
 // What every part of a load needs.
 struct LoadContext {
   Reporter& reporter;
@@ -28,6 +35,7 @@ struct LoadContext {
   // Settings that depend on another, each with a warning if it has no effect in this variant.
   std::vector<std::pair<Place, std::string>> conditional = {};
   std::vector<std::string> handled_labels = {};  // keys under `handles` that are not plain names
+  std::vector<ManifestCaveat> approximations = {};
 };
 
 class Fields {

@@ -1,4 +1,4 @@
-// Translates the parts of a group's `deployment` that are written as in a Kubernetes manifest (manifest_names.h).
+// Translates the parts of a group's `deployment` that are written as in a Kubernetes manifest (manifest.h).
 #pragma once
 
 #include <string>
@@ -8,28 +8,16 @@
 
 namespace orrery {
 
-// One value or section that the file gives below `deployment`.
-struct ManifestValue {
-  std::string path;               // declared, from the group
-  std::vector<std::string> keys;  // in the file, from the group; of a list, the position from 0
-  Place key_place;
-  YamlNode value;         // as the declared setting takes it; a section is an empty map
-  bool is_direct = true;  // the file's key would also take another value of the declared setting
-};
+struct Caveat;
 
-// In the order of the file. Empty if the group uses only declared names.
-std::vector<ManifestValue> manifest_values(const YamlNode& group);
-
-// The keys of a manifest that have a meaning in the map with this declared path.
+// The keys of a manifest that may stand in the map with this declared path.
 std::vector<std::string_view> manifest_keys(const std::string& path);
 
 // Rewrites each group to declared names. A key of a manifest that has no meaning here causes a warning or an error.
+// What is only approximated is added to `load.approximations`.
 void translate_manifests(LoadContext& load, YamlNode& root);
-// The same for one group, without messages. A group with errors stays as it is, so that loading it reports them.
-void translate_manifest(YamlNode& group);
 
-// Prepares a change of the declared path, and keeps the file's spelling where it can. Returns the manifest's own node
-// if that takes the value. After nullptr, the value belongs at the declared keys.
-YamlNode* manifest_node_for(YamlNode& group, const std::string& path, const YamlNode& value);
+// The approximations that still apply to the translated scenario, after its variant and overrides.
+std::vector<Caveat> manifest_caveats(const LoadContext& load, const YamlNode& root);
 
 }  // namespace orrery

@@ -43,11 +43,15 @@ constexpr ManifestRow kManifestRows[] = {
     {kProbeMaps, "initialDelaySeconds", "initial_delay", "s"},
     {kProbeMaps, "failureThreshold", "failure_threshold"},
     {"readiness_probe", "successThreshold", "success_threshold"},
+    {"liveness_probe startup_probe", "terminationGracePeriodSeconds", "grace", "s"},
+    {"autoscale", "spec", ""},
     {"autoscale", "minReplicas", "min"},
     {"autoscale", "maxReplicas", "max"},
     {"autoscale", "targetCPUUtilizationPercentage", "cpu", "%"},
     {"autoscale", "metrics.cpu.resource.target.averageUtilization", "cpu", "%"},
     {"autoscale", "metrics.memory.resource.target.averageUtilization", "memory", "%"},
+    {"autoscale", "metrics.cpu.resource.target.averageValue", "cpu_per_instance"},
+    {"autoscale", "metrics.memory.resource.target.averageValue", "memory_per_instance"},
     {"autoscale", "behavior", ""},
     {"autoscale", "scaleUp", "scale_up"},
     {"autoscale", "scaleDown", "scale_down"},
@@ -115,7 +119,7 @@ std::span<const Alias> manifest_aliases() {
         list.push_back(alias);
         // The keys of an autoscaler's manifest may also stand next to those of the Deployment.
         alias.scope = "deployment";
-        if (map == "autoscale") list.push_back(alias);
+        if (map == "autoscale" && row.spelling != "spec") list.push_back(alias);
       }
     return list;
   }();

@@ -328,7 +328,8 @@ void finish_deployment_map(Json& object, const std::string& path) {
   for (const auto& item : object["properties"].items())
     if (item.value().contains("properties")) finish_deployment_map(item.value(), path + "." + item.key());
   for (const std::string_view key : manifest_keys(path))
-    object["properties"][std::string(key)] = {{"description", "Alias of a setting, as in a Kubernetes manifest"}};
+    if (!object["properties"].contains(key))
+      object["properties"][std::string(key)] = {{"description", "Alias of a setting, as in a Kubernetes manifest"}};
   const Parameter* section = deployment::settings().find(path);
   if (section == nullptr) return;
   object.erase("default");

@@ -101,12 +101,12 @@ PathSpelling spell_from(AliasScope scope, const YamlNode* node, std::string_view
   return out;
 }
 
-// Below `deployment`, the keys are those of the group after translate_manifest.
+// Below `deployment`, the keys are those of the group after translate_manifests.
 PathSpelling spell_manifest_path(const std::vector<std::string_view>& keys) {
   ManifestPath at;
   for (const std::string_view key : std::span(keys).subspan(3)) at = at.below(key);
   // These keys only enclose some settings of a section, so they cannot stand for all of it.
-  if (at.alias != nullptr && (at.path == "deployment" || keys.back() == "behavior"))
+  if (at.alias != nullptr && (at.path == "deployment" || keys.back() == "behavior" || keys.back() == "spec"))
     at = {fmt::format("{}.{}", at.path, keys.back())};
   PathSpelling out;
   out.declared = fmt::format("system.{}.{}", keys[1], at.path);

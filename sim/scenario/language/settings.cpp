@@ -16,7 +16,7 @@
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/language.h"
-#include "scenario/language/manifest_fragment.h"
+#include "scenario/language/manifest_edit.h"
 #include "scenario/language/manifest_names.h"
 #include "scenario/language/product_sections.h"
 #include "scenario/language/setting_argument.h"
@@ -289,12 +289,6 @@ void remove(YamlNode& parent, const std::string& key) {
   if (YamlNode* item = item_named(parent, key)) *item = text_node("none");
 }
 
-bool has_replicas(const YamlNode& deployment) {
-  YamlNode group = empty_map();
-  put(group, "deployment", deployment);
-  return std::ranges::count(manifest_values(group), "count", &ManifestValue::path) > 0;
-}
-
 // faults.ID.set.PATH of a rolling update, where PATH is one key that names a setting of its group.
 std::optional<tl::expected<Setting, SettingError>> find_version_setting(const YamlNode& root, std::string_view path) {
   const std::vector<const YamlNode*> faults = items_at(root, "faults");
@@ -431,14 +425,11 @@ void apply_setting(YamlNode& root, const Setting& setting, YamlNode value) {
   if (const auto& [of, path, current] = setting.argument; of != nullptr)
     value = text_node(with_argument(*of, current, path, flow_text(value)).value(), value.place);
   if (may_be_in_manifest(setting)) {
-    YamlNode& group = *step(*step(root, "system", value.place), setting.keys[1], value.place);
+    YamlNode& system = *step(root, "system", value.place);
     value.text = setting.spelling.to_file(value.text);
     const std::string path = fmt::format("{}", fmt::join(setting.keys.begin() + 2, setting.keys.end(), "."));
-    if (YamlNode* own = manifest_node_for(group, path, value)) {
-      *own = std::move(value);
-      return;
-    }
-    if (setting.keys.back() == "deployment" && has_replicas(value)) erase(group, "count");
+    if (change_manifest(system, setting.keys[1], path, &value)) return;
+    if (path == "deployment" && has_replicas(value)) erase(*step(system, setting.keys[1], value.place), "count");
   }
   YamlNode* node = &root;
   for (std::size_t i = 0; i + 1 < setting.keys.size(); ++i) node = step(*node, setting.keys[i], value.place);

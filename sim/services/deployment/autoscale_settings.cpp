@@ -1,11 +1,14 @@
 #include "services/deployment/autoscale_settings.h"
 
 #include <cmath>
+#include <optional>
 
 #include <fmt/format.h>
 
+#include "core/value_text.h"
 #include "services/deployment/deployment_settings.h"
 #include "services/deployment/resource_settings.h"
+#include "text/words.h"
 
 namespace orrery::deployment {
 
@@ -15,6 +18,8 @@ constexpr std::string_view kPolicyPeriod = "15s";
 constexpr std::string_view kWholePod = "pod", kItself = "itself";
 constexpr std::string_view kMeasuredHelp =
     "Whose use and request count: this group `itself`, a group `beside` it, or `pod` for the sum over all of these";
+constexpr std::string_view kFurtherLimitsHelp =
+    "More limits like `instances` and `percent`, each with its period, such as \"10 per 1min, 200% per 5min\"";
 
 std::string autoscale_path(std::string_view key) { return fmt::format("deployment.autoscale.{}", key); }
 
@@ -37,13 +42,32 @@ std::vector<ScalingTarget> read_scaling_targets(const ParameterValues& values) {
   return targets;
 }
 
+// Nothing if the text is not like "10 per 1min, 200% per 5min", with the ranges of the other limits.
+std::optional<std::vector<ScalingPolicy>> read_further_limits(std::string_view text) {
+  std::vector<ScalingPolicy> policies;
+  if (text == "none") return policies;
+  for (const std::string_view limit : parts_between(text, ",")) {
+    const std::vector<std::string_view> parts = words(limit);
+    if (parts.size() != 3 || parts[1] != "per") return std::nullopt;
+    const bool is_percent = parts[0].ends_with('%');
+    const auto fits = [](std::string_view key, std::string_view value) {
+      return read_parameter(*settings().find(autoscale_path("scale_up.").append(key)), value).has_value();
+    };
+    if (!fits(is_percent ? "percent" : "instances", parts[0]) || !fits("percent_period", parts[2])) return std::nullopt;
+    const double amount = is_percent ? 100 * *read_ratio(parts[0]) : *read_number(parts[0]);
+    policies.push_back({is_percent, static_cast<int>(std::lround(amount)), *read_duration(parts[2])});
+  }
+  return policies;
+}
+
 ScalingRules read_scaling_rules(const ParameterValues& values, std::string_view direction) {
   const std::string path = autoscale_path(direction);
   ScalingRules rules{values.duration(path + ".stabilization")};
   if (values.word(path + ".select") == "min") rules.select = ScalingRules::Select::min;
   if (values.word(path + ".select") == "disabled") rules.select = ScalingRules::Select::disabled;
   const bool has_instances = values.has(path + ".instances"), has_percent = values.has(path + ".percent");
-  const bool has_defaults = !has_instances && !has_percent;
+  rules.policies = read_further_limits(values.word(path + ".further_limits")).value_or(rules.policies);
+  const bool has_defaults = !has_instances && !has_percent && rules.policies.empty();
   if (has_instances || (has_defaults && direction == "scale_up"))
     rules.policies.push_back({false, has_defaults ? 4 : static_cast<int>(values.integer(path + ".instances")),
                               values.duration(path + ".instances_period")});
@@ -133,6 +157,7 @@ std::span<const Parameter> autoscale_settings() {
        "Largest change within percent_period, relative to the instances at its start"},
       {"deployment.autoscale.scale_up.percent_period", ParameterType::duration, kPolicyPeriod, "1ms..30min",
        "Period of the limit `percent`"},
+      {"deployment.autoscale.scale_up.further_limits", ParameterType::text, "none", "", kFurtherLimitsHelp},
       {"deployment.autoscale.scale_up.select", ParameterType::choice, "max", "max|min|disabled",
        "Applies the limit that allows the larger change or the smaller one, or allows no change"},
       {"deployment.autoscale.scale_down", ParameterType::section, "none", "",
@@ -147,6 +172,7 @@ std::span<const Parameter> autoscale_settings() {
        "Largest change within percent_period, relative to the instances at its start"},
       {"deployment.autoscale.scale_down.percent_period", ParameterType::duration, kPolicyPeriod, "1ms..30min",
        "Period of the limit `percent`"},
+      {"deployment.autoscale.scale_down.further_limits", ParameterType::text, "none", "", kFurtherLimitsHelp},
       {"deployment.autoscale.scale_down.select", ParameterType::choice, "max", "max|min|disabled",
        "Applies the limit that allows the larger change or the smaller one, or allows no change"},
   };
@@ -203,6 +229,10 @@ std::string autoscale_misfit(const GroupSpec& group) {
   }
   if (!has_mean && values.has("deployment.autoscale.metric_window"))
     return "deployment.autoscale.metric_window: only the targets `cpu` and `workers` are averaged; remove it";
+  for (const char* limits : {"scale_up.further_limits", "scale_down.further_limits"})
+    if (!read_further_limits(values.word(autoscale_path(limits))))
+      return autoscale_path(limits) +
+             ": expected limits such as '10 per 1min, 200% per 5min', with periods up to 30min";
   for (const char* limit : {"scale_up.instances", "scale_up.percent", "scale_down.instances", "scale_down.percent"})
     if (const std::string path = autoscale_path(limit);
         !values.has(path) && values.text(path + "_period") != kPolicyPeriod)

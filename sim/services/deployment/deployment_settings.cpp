@@ -24,10 +24,6 @@ void add_settings(NodeKind& kind) {
   kind.parameters = &extended.emplace_back(std::move(list));
   kind.conditions.push_back({"deployment.resources.cpu_period", "deployment.resources.limits.cpu"});
   kind.conditions.push_back({"deployment.resources.limits.memory", "a process with deployment.memory"});
-  kind.conditions.push_back(
-      {"deployment.autoscale.cpu_of", "deployment.autoscale.cpu or deployment.autoscale.cpu_per_instance"});
-  kind.conditions.push_back(
-      {"deployment.autoscale.memory_of", "deployment.autoscale.memory or deployment.autoscale.memory_per_instance"});
   kind.conditions.push_back({"deployment.listen_queue",
                              "deployment.liveness_probe.type: tcp or deployment.readiness_probe.type: tcp or "
                              "deployment.startup_probe.type: tcp"});
