@@ -4,8 +4,8 @@ import math
 import os
 import random
 import re
-import statistics
 from collections import defaultdict
+from statistics import mean, stdev
 
 import suite
 from batch_harness import BatchTest
@@ -144,8 +144,9 @@ class FactorLabels(OpeningTest):
 
 
 FACTORS = {"system.cache.capacity": ["3", "10", "100", "1000"], "system.db.workers": ["1", "2", "16"],
-           "system.db.service_time.mean": ["1ms", "3ms", "6ms"], "system.user.arrivals.rate": ["50/s", "100/s", "200/s"],
-           "system.db.answer_size": ["200B", "1kB", "2kB"], "system.user.calls.cache.timeout": ["1s", "2s", "3s"]}
+           "system.db.service_time.mean": ["1ms", "3ms", "6ms"], "system.db.answer_size": ["200B", "1kB", "2kB"],
+           "system.user.arrivals.rate": ["50/s", "100/s", "200/s"],
+           "system.user.calls.cache.timeout": ["1s", "2s", "3s"]}
 HIGHER_IS_BETTER = {"hit_rate of cache": True, "goodput of user": True, "mean latency of user": False,
                     "p90 server_latency of db": False, "misses of cache": False}
 
@@ -160,11 +161,11 @@ class RandomBatches(OpeningTest):
         for run in runs:
             levels[run[path], run["level"]].append(float(run[measure]))
             by_seed[run["seed"]][run[path]] += scaled(float(run[measure]))
-        means = {value: statistics.mean(scaled(statistics.mean(all)) for (own, _), all in levels.items() if own == value)
+        means = {value: mean(scaled(mean(figures)) for (own, _), figures in levels.items() if own == value)
                  for value, _ in levels}
         low, high = min(means, key=means.get), max(means, key=means.get)
         gaps = [one[high] - one[low] for one in by_seed.values()]
-        return means[high] - means[low], statistics.mean(gaps) / (statistics.stdev(gaps) + 1e-12) * len(gaps)**0.5, low, high
+        return means[high] - means[low], mean(gaps) / (stdev(gaps) + 1e-12) * len(gaps)**0.5, low, high
 
     def check(self, seed):
         draw = random.Random(seed)
@@ -183,7 +184,7 @@ class RandomBatches(OpeningTest):
             return "none"
         if size < 0.03 or t < 10:
             return "unclear"
-        self.assertEqual(re.search(r"F\d", sentence)[0], f"F{largest}", sentence)
+        self.assertEqual(re.match(r"(?:Averaged over F\d)?.*?(F\d)", sentence)[1], f"F{largest}", sentence)
         if trend := re.search(r"(rises|falls).* at F\d (\S+) to .* at ([^\s;]+?)(;|\.$)", sentence):
             ends = {row[next(iter(varied))]: float(row["mean"]) for row in self.csv("r/summary.csv")}
             self.assertEqual(trend[1] == "rises", ends[trend[3]] > ends[trend[2]], sentence)

@@ -96,7 +96,11 @@ void add_other_reversals(Sentences& sentences, const Phrases& say, const factori
 Sentences study_sentences(const Phrases& phrases) {
   const factorial::Effects& effects = phrases.effects;
   const auto is_negligible = [&](std::size_t factor) { return effects.is_negligible(factor); };
-  if (!effects.largest() && std::ranges::any_of(effects.factors, is_negligible)) return {};
+  const auto is_small = [&](std::size_t factor) { return effects.main_effect(factor).is_small; };
+  // The comparisons between the levels say best that there is nothing to report.
+  if (!effects.largest() &&
+      (std::ranges::any_of(effects.factors, is_negligible) || std::ranges::all_of(effects.factors, is_small)))
+    return {};
   const factorial::Breakdown* focus = focus_of(effects);
   // To compare three or more designs across another factor is to name a leader, which needs a good direction.
   if (focus != nullptr && focus->by && !effects.design.has_direction && effects.matters(focus->factor) &&
