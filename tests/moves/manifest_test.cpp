@@ -31,8 +31,8 @@ void add_scalars(TextsByPath& scalars, const std::string& path, const YamlNode& 
 // The paths of the scalars that the second text has changed or lost.
 std::vector<std::string> changed_scalars(const std::string& before, const std::string& after) {
   TextsByPath old, now;
-  add_scalars(old, "", parse_map(before).value());
-  add_scalars(now, "", parse_map(after).value());
+  add_scalars(old, "", parse_map(before).value_or(empty_map()));
+  add_scalars(now, "", parse_map(after).value_or(empty_map()));
   std::vector<std::string> changed;
   for (const auto& [path, text] : old)
     if (!now.contains(path) || now[path] != text) changed.push_back(path);

@@ -100,7 +100,8 @@ class Manifest(ProgramTest):
         policies = "[{ type: Pods, value: 2, periodSeconds: 15 }, { type: Pods, value: 3, periodSeconds: 60 }]"
         file = self.file(f"maxReplicas: 20, {CPU}, behavior: {{ scaleUp: {{ policies: {policies} }} }}")
         for select, run_for, instances in ("min", 20, 3), ("min", 50, 4), ("max", 20, 4), ("max", 50, 8):
-            options = "--set", f"run_for={run_for}s", "--set", f"system.web.deployment.autoscale.scale_up.select={select}"
+            options = ("--set", f"run_for={run_for}s",
+                       "--set", f"system.web.deployment.autoscale.scale_up.select={select}")
             self.assertEqual(self.instances(file, *options), instances, (select, run_for))
 
     def test_what_the_api_server_refuses_gets_a_warning(self):
@@ -127,7 +128,8 @@ class Manifest(ProgramTest):
                 self.assertIn(caveat, found)
 
     def test_a_caveat_ends_with_its_cause(self):
-        file = self.file("livenessProbe: { exec: { command: [a] } }, lifecycle: { preStop: { exec: { command: [b] } } }")
+        file = self.file("livenessProbe: { exec: { command: [a] } }, "
+                         "lifecycle: { preStop: { exec: { command: [b] } } }")
         self.assertIn("is not run", self.orrery("run", file, "--set", "run_for=1s").stdout)
         self.assertNotIn("unmodelled", self.run_of(file, "--set", "system.web.deployment.liveness_probe.type=tcp",
                                                    "--set", "system.web.deployment.pre_stop=1s"))

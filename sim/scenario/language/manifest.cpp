@@ -49,7 +49,7 @@ class ManifestReader {
     read_own_container_of_application();
     for (const DeferredPart& hook : hooks_) read_hook(notes_, hook.position, hook.entry->value);
     for (const DeferredPart& list : metrics_) read_metrics(notes_, list.position, *list.entry, container_, group_.key);
-    if (autoscaler_ && !has_scaling_target(notes_)) use_default_metric();
+    if (autoscaler_ && !has_scaling_target(notes_)) use_default_metric(*autoscaler_);
     return std::move(notes_).finish();
   }
 
@@ -80,10 +80,10 @@ class ManifestReader {
   }
 
   // Without a metric, Kubernetes scales by the CPU use of the whole pod.
-  void use_default_metric() {
+  void use_default_metric(const ManifestPosition& autoscaler) {
     if (notes_.find("deployment.resources.requests.cpu") || notes_.find("deployment.resources.limits.cpu"))
-      notes_.imply("deployment.autoscale.cpu_of", "pod", *autoscaler_);
-    else if (autoscaler_->type.is_strict())
+      notes_.imply("deployment.autoscale.cpu_of", "pod", autoscaler);
+    else if (autoscaler.type.is_strict())
       notes_.add_caveat("the autoscaler follows the busy workers; without a CPU request, Kubernetes would not scale",
                         "deployment.autoscale.workers", "none");
   }

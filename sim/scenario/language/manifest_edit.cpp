@@ -82,7 +82,7 @@ std::optional<ManifestPosition> new_position(const ManifestPosition& map, const 
   for (const std::string_view key : map.type.keys()) {
     const bool is_of_container = key != "resources" || map.type.name() == "Container";
     if (node.find(key) != nullptr || !is_of_container || is_one_of(key, "containers metrics policies")) continue;
-    const ManifestPosition inner = map.below({std::string(key), {}, {}});
+    ManifestPosition inner = map.below({std::string(key), {}, {}});
     if (inner.at.path == path) return inner;
     // The other wrappers exist wherever they are needed.
     if (is_one_of(key, "lifecycle preStop sleep strategy rollingUpdate behavior"))
