@@ -33,12 +33,12 @@ def raise_priority(pid: int) -> None:
         print("Only root can raise the cluster's priority, so keep the machine idle.", file=sys.stderr)
 
 
-def record_trials(scenario: str, figures: list[str], trials: int, **options: object) -> list[dict[str, float]]:
-    """Each trial has the figures, `load_average` and `timer_lateness_ms`. `options` go to workload.Workload."""
+def record_trials(scenario: str, figures: list[str], trials: int) -> list[dict[str, float]]:
+    """Each trial has the figures, `load_average` and `timer_lateness_ms`."""
     path = f"{os.environ['PATH']}:/usr/sbin"
     if missing := [name for name in PROGRAMS if not shutil.which(name, path=path)]:
         raise RuntimeError(f"not on PATH: {', '.join(missing)}; see tests/measured/record/kubernetes_node/README.md")
-    order = {"scenario": yaml.safe_load(scenario), "figures": figures, "trials": trials, "options": options}
+    order = {"scenario": yaml.safe_load(scenario), "figures": figures, "trials": trials}
     with tempfile.TemporaryDirectory(prefix="kubernetes-") as folder:
         # The other user may be unable to read the repository.
         os.chmod(folder, 0o755)
@@ -59,7 +59,7 @@ def supervised(case: dict) -> None:
     """Records a case of tests/measured again."""
     folder = MEASURED / "cases" / case["name"]
     figures = [row["column"] for row in csv.DictReader((folder / "measures.csv").read_text().splitlines())]
-    rows = record_trials((folder / "scenario.yaml").read_text(), figures, case["trials"], **case.get("options", {}))
+    rows = record_trials((folder / "scenario.yaml").read_text(), figures, case["trials"])
     with open(folder / "measured.csv", "w", newline="") as file:
         writer = csv.DictWriter(file, ["trial", *rows[0]], lineterminator="\n")
         writer.writeheader()

@@ -54,10 +54,9 @@ CASES = {
     "zookeeper-pause-tick-500ms": dict(ZOOKEEPER, fault="pause", trials=30),
     "zookeeper-session-6s": dict(recorder="zookeeper.session", ttl=6, tick=2000, trials=50),
     **{f"kubernetes-{subject}-{number}": dict(KUBERNETES, trials=trials)
-       for subject, numbers, trials in [("ready", range(1, 9), 12), ("restart", (1, 2), 6), ("restart", (4, 5), 8),
+       for subject, numbers, trials in [("ready", range(1, 9), 12), ("restart", (1, 2, 3), 6), ("restart", (4, 5), 8),
                                         ("rollout", range(1, 6), 5), ("serving", range(1, 4), 3),
                                         ("scale", range(1, 6), 1)] for number in numbers},
-    "kubernetes-restart-3": dict(KUBERNETES, trials=6, options={"listen_queue": 8}),
 }
 
 if __name__ == "__main__":

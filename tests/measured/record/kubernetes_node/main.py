@@ -33,7 +33,7 @@ def end_with_input() -> None:
 
 
 def record(order: dict) -> None:
-    workload = Workload(order["scenario"], **order["options"])
+    workload = Workload(order["scenario"])
     cluster = Cluster()
     trials = [Trial(cluster, workload, f"trial-{number}") for number in range(order["trials"])]
     current = trials[0]

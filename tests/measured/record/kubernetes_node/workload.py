@@ -1,8 +1,8 @@
 """Translates a scenario into manifests, a fault and a load.
 
 The group `web` becomes a Deployment, and each group beside it becomes a further container. `deployment` must use the
-names of Kubernetes, except for `start_time` and `provision_time`. Its other keys are passed on unchanged, so the API
-server refuses what it does not know.
+names of Kubernetes, except for OWN_KEYS. Its other keys are passed on unchanged, so the API server
+refuses what it does not know.
 """
 import re
 
@@ -12,7 +12,7 @@ FIRST_PORT = 8080
 DEPLOYMENT_KEYS = ("replicas", "strategy", "minReadySeconds", "progressDeadlineSeconds")
 POD_KEYS = ("terminationGracePeriodSeconds",)
 AUTOSCALER_KEYS = ("minReplicas", "maxReplicas", "metrics", "behavior")
-OWN_KEYS = ("start_time", "provision_time")
+OWN_KEYS = ("start_time", "provision_time", "listen_queue")
 PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
 VERBS = ("rolling-update", "kill", "pause")
 
@@ -29,9 +29,8 @@ def seconds(duration: str) -> float:
 
 
 class Workload:
-    def __init__(self, scenario: dict, listen_queue: int = 4096) -> None:
+    def __init__(self, scenario: dict) -> None:
         groups = scenario["system"]
-        self._listen_queue = listen_queue
         self._members = {name: group for name, group in groups.items() if GROUP in (name, group.get("beside"))}
         self._settings = groups[GROUP]["deployment"]
         self.replicas = self._settings["replicas"]
@@ -66,7 +65,7 @@ class Workload:
     def _container(self, name: str, port: int) -> dict:
         settings = self._members[name].get("deployment", {})
         elsewhere = DEPLOYMENT_KEYS + POD_KEYS + AUTOSCALER_KEYS + OWN_KEYS if name == GROUP else ("start_time",)
-        variables = {"PORT": port, "LISTEN_QUEUE": self._listen_queue,
+        variables = {"PORT": port, "LISTEN_QUEUE": settings.get("listen_queue", 4096),
                      "START_TIME": seconds(settings.get("start_time", "0s"))}
         return {"name": name, "image": "application:1",
                 "env": [{"name": key, "value": str(value)} for key, value in variables.items()],
