@@ -381,8 +381,8 @@ void copy_prebuilt(const fs::path& site, const std::string& element, output::Out
     for (const std::string& name : files_below(site, folder)) out.copy(name, site / name);
   // The site works without the manual, so the lecturer's own files of the same names come first.
   const std::vector<std::string> manual = files_below(site, "manual");
-  if (!out.check(manual)) return print("Orrery's manual is left out, because the folder 'manual' has files of yours.
-");
+  if (!out.check(manual))
+    return print("Orrery's manual is left out, because the folder 'manual' has files of yours.\n");
   for (const std::string& name : manual) out.copy(name, site / name);
 }
 
