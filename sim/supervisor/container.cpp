@@ -51,7 +51,10 @@ bool Container::is_vacant() const { return pod_.is_vacant(); }
 void Container::apply_settings(bool is_initial) {
   settings_ = deployments_.front()->settings(nodes_.front());
   backoff_ = RestartBackoff(settings_.backoff, settings_.max_backoff);
-  clock_ = SyncClock(settings_.sync_period, RandomStream(world_.seed(), "", "listings").uniform_positive());
+  const auto phase_of = [&](std::string_view clock) {
+    return RandomStream(world_.seed(), "", clock).uniform_positive();
+  };
+  clock_ = SyncClock(settings_.sync_period, phase_of("listings"), phase_of("stamps"));
   for (const NodeId node : nodes_) {
     const ParameterValues& values = deployment_of(node).values(node);
     const deployment::Lifecycle own = deployment_of(node).settings(node);
@@ -129,7 +132,7 @@ void Container::start() {
   state_ = State::booting;
   has_failed_probe_ = is_noticed_ = false;
   set_phase(Phase::starting);
-  for (Prober& prober : probers_) prober.on_process_started();
+  for (Prober& prober : probers_) prober.on_process_started(clock_.stamp_error(world_.now()));
   process_.after(settings_.start_time, [this] { finish_start(); });
   is_ready_ = false;
   after_listing([this] {

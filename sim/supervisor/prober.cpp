@@ -20,10 +20,10 @@ Prober::Prober(World& world, Container& container, NodeId node, const deployment
   ticks_.after(first_tick, [this] { tick(); });
 }
 
-void Prober::on_process_started() {
+void Prober::on_process_started(Duration stamp_error) {
   verdict_.reset();
   knows_process_ = false;
-  not_before_ = world_.now() + settings_.initial_delay;
+  not_before_ = world_.now() + (settings_.initial_delay - stamp_error);
   start_ = world_.current_event();
 }
 

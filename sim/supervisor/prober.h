@@ -23,7 +23,8 @@ class Prober {
   const deployment::ProbeSettings& settings() const { return settings_; }
   bool has_passed() const { return verdict_.value() == ProbeVerdict::Value::passed; }
 
-  void on_process_started();
+  // The initial delay counts from the time stamp of the start, which is `stamp_error` too early.
+  void on_process_started(Duration stamp_error);
   void on_process_ended();
   // Probes now, and begins a new period.
   void trigger();

@@ -15,7 +15,8 @@ constexpr double kListingLag = 0.15;
 
 }  // namespace
 
-SyncClock::SyncClock(Duration period, double phase) : period_(period), offset_(stretched(period, phase)) {
+SyncClock::SyncClock(Duration period, double phase, double stamp_phase)
+    : period_(period), offset_(stretched(period, phase)), stamp_offset_(stretched(period, stamp_phase)) {
   ORRERY_CHECK(phase > 0 && phase <= 1, "the first listing to be within the first period");
 }
 
@@ -32,6 +33,12 @@ Duration SyncClock::until_noticed(Instant now) const {
 Duration SyncClock::until_sync(Instant now) const {
   if (!last_sync_ || period_ == Duration()) return {};
   return std::max(first_listing_from(*last_sync_ + Duration::nanoseconds(1)) - now, Duration());
+}
+
+Duration SyncClock::stamp_error(Instant now) const {
+  if (period_ == Duration()) return {};
+  const Duration time = now.since_start() + period_ - stamp_offset_;
+  return time - period_ * (time / period_);
 }
 
 }  // namespace orrery::supervisor

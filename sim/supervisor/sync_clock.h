@@ -15,19 +15,23 @@ class SyncClock {
  public:
   // Without a period, the kubelet acts at once.
   SyncClock() = default;
-  // `phase` is the time of the first listing, as a share of the period in (0, 1].
-  SyncClock(Duration period, double phase);
+  // `phase` is the time of the first listing, and `stamp_phase` that of the first whole second of the wall clock. Both
+  // are shares of the period in (0, 1].
+  SyncClock(Duration period, double phase, double stamp_phase);
 
   // The time until a listing shows a start or an exit that happens now.
   Duration until_noticed(Instant now) const;
   // The time until a synchronisation that is requested now.
   Duration until_sync(Instant now) const;
   void note_sync(Instant now) { last_sync_ = now; }
+  // How far the time stamp of this moment lies before it. A pod's status has only whole seconds, which here are
+  // periods.
+  Duration stamp_error(Instant now) const;
 
  private:
   Instant first_listing_from(Instant time) const;
 
-  Duration period_, offset_;
+  Duration period_, offset_, stamp_offset_;
   std::optional<Instant> last_sync_;
 };
 
