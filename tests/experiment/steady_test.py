@@ -126,8 +126,10 @@ faults: [{ at: 1s, partition: db-1 <-> db-2 }, { at: 2s, crash: db-1 }, { at: 3s
         self.assertEqual([found["level"] for found in self.drift("--vary", "warm_up=0s,2s,6s")], ["2s"])
 
     def test_a_period_that_begins_with_a_fault_is_not_checked(self) -> None:
-        self.queue("mean latency of user during 2s..10s", more="faults: [{ at: 2s, slow: server, factor: 8 }]")
-        self.assertEqual(self.drift(), [])
+        self.queue("mean latency of user during 2s..10s", "mean latency of user during 3s..10s",
+                   more="faults: [{ at: 2s, slow: server, factor: 8 }]")
+        (found,) = self.drift()
+        self.assertIn("3 s", found["measure"])
 
 
 if __name__ == "__main__":

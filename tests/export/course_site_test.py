@@ -32,7 +32,7 @@ class CourseSite(ProgramTest):
         return json.loads((self.folder / "site/index.html").read_text().removeprefix(ELEMENT).partition("<")[0])
 
     def test_a_manual_of_the_lecturer_stays(self) -> None:
-        self.choose("cqrs/first-own-write")
+        self.choose("scenario: cqrs/first-own-write")
         own = self.write("site/manual/start/concepts.html", "Mine")
         self.assertIn("manual is left out", self.export())
         self.assertEqual(own.read_text(), "Mine")

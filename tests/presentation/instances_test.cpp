@@ -76,7 +76,8 @@ TEST_CASE("instances: one that is scaled away has not crashed") {
 
 TEST_CASE("instances: a crash loop shows its reason and the time to the restart") {
   SupervisedRun run(
-      "deployment: { resources: { limits: { memory: 64Mi } }, memory: { base: 60Mi, per_request: 8Mi } }");
+      "deployment: { sync_period: 0s, resources: { limits: { memory: 64Mi } }, "
+      "memory: { base: 60Mi, per_request: 8Mi } }");
   CHECK_THAT(run.shown(8), Contains("web-1 is in a crash loop (out of memory)") && Contains("restart 2 in "));
   CHECK_THAT(run.story(), Contains("64 MiB") && Contains("waits 10 s"));
 }

@@ -36,7 +36,7 @@ PICTURES = {
     "ambassador.png": f"ambassador/first-retry --seek 3.3s {PATTERN}",
     "circuit-breaker.png": f"circuit-breaker/first-trip --seek 3.5s {PATTERN}",
     "cqrs.png": f"cqrs/first-stale-read --seek 6.1s {PATTERN}",
-    "deployment.png": f"deployment/rollout-drops --seek 8s {PATTERN}",
+    "deployment.png": f"deployment/rollout-drops --seek 9s {PATTERN}",
     "event-sourcing.png": f"event-sourcing/first-replay --seek 8s {PATTERN}",
     "leader-election.png": f"leader-election/first-election --seek 0.6s {PATTERN}",
     "publish-subscribe.png": f"publish-subscribe/first-fan-out --seek 6.5s {PATTERN}",

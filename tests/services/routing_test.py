@@ -15,7 +15,8 @@ ROTATIONS = ["round-robin", "weighted-round-robin", "spaced-round-robin"]
 BALANCERS = ROTATIONS + ["random", "least-request", "least-connections", "least-connections like=haproxy", "peak-ewma",
                          "ring-random", "ring-hash", "maglev table=251", "client-hash", "pick-first"]
 BREAKER = {"per": "endpoint", "window": {"calls": 3}, "wait_open": "1s"}
-PROBED = {"endpoint_delay": "200ms", "readiness_probe": {"period": "100ms", "timeout": "50ms", "failure_threshold": 1}}
+PROBED = {"sync_period": "0s", "endpoint_delay": "200ms",
+          "readiness_probe": {"period": "100ms", "timeout": "50ms", "failure_threshold": 1}}
 # A probe that fails while all other requests succeed.
 NEVER_READY = {"handles": {"health": {"service_time": "60ms"}, "other": {"service_time": "1ms"}}, "workers": 8,
                "deployment": PROBED}
