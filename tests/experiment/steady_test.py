@@ -129,7 +129,7 @@ faults: [{ at: 1s, partition: db-1 <-> db-2 }, { at: 2s, crash: db-1 }, { at: 3s
         self.queue("mean latency of user during 2s..10s", "mean latency of user during 3s..10s",
                    more="faults: [{ at: 2s, slow: server, factor: 8 }]")
         (found,) = self.drift()
-        self.assertIn("3 s", found["measure"])
+        self.assertEqual(found["measure"], "mean latency of user during 3s..10s")
 
 
 if __name__ == "__main__":

@@ -33,9 +33,9 @@ class CourseSite(ProgramTest):
 
     def test_a_manual_of_the_lecturer_stays(self) -> None:
         self.choose("scenario: cqrs/first-own-write")
-        own = self.write("site/manual/start/concepts.html", "Mine")
+        self.write("site/manual/start/concepts.html", "Mine")
         self.assertIn("manual is left out", self.export())
-        self.assertEqual(own.read_text(), "Mine")
+        self.assertEqual((self.folder / "site/manual/start/concepts.html").read_text(), "Mine")
 
     @suite.slow
     def test_it_has_the_chosen_items_in_order_and_only_their_public_files(self) -> None:
