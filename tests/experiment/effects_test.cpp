@@ -51,9 +51,10 @@ TEST_CASE("a constant ratio is no interaction") {
 }
 
 TEST_CASE("the headline says where designs cross") {
-  CHECK_THAT(study_of_curves({{10, 20, 40}, {5, 16, 50}}).headline(),
-             Catch::EndsWith("is 50% lower with “b” than with “a” at rate 100/s, but 25% higher at 300/s; the two "
-                             "cross near 250/s (between 200/s and 300/s)."));
+  CHECK_THAT(
+      study_of_curves({{10, 20, 40}, {5, 16, 50}}).headline(),
+      Catch::Matchers::EndsWith("is 50% lower with “b” than with “a” at rate 100/s, but 25% higher at 300/s; the two "
+                                "cross near 250/s (between 200/s and 300/s)."));
   CHECK_THAT(study_of_curves({{10, 20, 40}, {5, 16, 50}, {3, 18, 90}}).headline(),
              Catch::Contains("lowest with “c” at rate 100/s, with “b” at 200/s and with “a” at 300/s"));
   CHECK_THAT(study_of_curves({{10, 20, 40}, {5, 16, INFINITY}}).headline(),
@@ -72,7 +73,7 @@ TEST_CASE("the headline of one factor names an optimum, a trend or a winner") {
 
 TEST_CASE("a negligible gap is neither a lead nor a reversal, but the data files keep it") {
   const SyntheticStudy study = study_of_curves({{10, 20}, {9.99, 20.02}});
-  CHECK_THAT(study.headline(), Catch::EndsWith("and is practically the same for all values of variant."));
+  CHECK_THAT(study.headline(), Catch::Matchers::EndsWith("and is practically the same for all values of variant."));
   CHECK(term_table(study.plan, study.summary(), 0).at(2).back() == kNegligibleText);
   nlohmann::ordered_json tables;
   add_effect_rows(tables, study.plan, study.summary());

@@ -26,6 +26,8 @@ REFUSED = "refused: "
 NEVER_USED = {("controller", "bytes_per_key"): "scenarios/publish-subscribe/fail-over.yaml",
               ("replica-shard", "catch_up_rounds"): "scenarios/sharding/replica-sets.yaml"}
 GENERAL = {"kind", "label", "count", "on", "beside", "per_host", "calls", "handles", "deployment"}
+# The descriptions of other names for a setting, and of a product's names that only get a warning.
+NO_SETTINGS = ("Alias of", "Accepted without effect")
 ANY_KIND, DEPLOYMENT_SCENARIO = "any", "tests/supervisor/data/every-setting.yaml"
 QUANTITY = re.compile(r"(\d+(?:\.\d+)?)(ns|us|ms|s|min|h|B|KiB|MiB|/s|%|)(?![\w.])|(\d+)(ms|s)(?=\.\.)")
 
@@ -45,7 +47,7 @@ def leaves(schema, path=""):
         yield path[:-1], schema
         return
     for key, part in inner["properties"].items():
-        if not part.get("description", "").startswith("Alias of") and (path or key not in GENERAL):
+        if not part.get("description", "").startswith(NO_SETTINGS) and (path or key not in GENERAL):
             yield from leaves(part, f"{path}{key}.")
 
 

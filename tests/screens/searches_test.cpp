@@ -55,7 +55,7 @@ system:
   const auto copy = one.take<OpenCopy>();
   CHECK_THAT(copy.source.text, Catch::Contains("timeout: 50ms") && Catch::Contains("slow: api"));
   one.show_copy(copy);
-  CHECK_THAT(one.analysis.view().foot.at(0).text, Catch::StartsWith("If call_defaults.timeout is 50ms"));
+  CHECK_THAT(one.analysis.view().foot.at(0).text, Catch::Matchers::StartsWith("If call_defaults.timeout is 50ms"));
 }
 
 TEST_CASE("a search for a failure checks the user's expectations, unless it is told not to", "[slow]") {
