@@ -137,7 +137,11 @@ system:
     kind: service
     count: 2
     calls: { db: { timeout: 100ms, breaker: {} }, facade: { timeout: 100ms, breaker: { like: hystrix } } }
-    deployment: { resources: { limits: { cpu: 100m, memory: 1Gi } }, autoscale: { max: 3, period: 2s, cpu: 1% } }
+    deployment:
+      resources: { limits: { cpu: 100m, memory: 1Gi } }
+      autoscale: { max: 3, period: 2s, cpu: 1% }
+      liveness_probe: {}
+      startup_probe: {}
   db: { kind: service, data: key-value }
   facade: { kind: facade, calls: { old: { timeout: 50ms }, new: { timeout: 50ms } } }
   rollout: { kind: migration, guards: { metrics: success_rate of users >= 99% } }

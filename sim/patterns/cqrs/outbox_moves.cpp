@@ -8,6 +8,7 @@
 #include "kit/store_operations.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "text/words.h"
 
 namespace orrery::moves {
 
@@ -84,19 +85,32 @@ void erase_steps_to(YamlNode& node, const std::string& target) {
   std::erase_if(node.entries, [](const YamlEntry& entry) { return entry.key == "steps" && entry.value.items.empty(); });
 }
 
+// Removes the settings that have no effect without a call. False if the entry has none.
+bool erase_settings_of_calls(YamlNode& entry, const NodeKind& kind) {
+  const std::size_t before = entry.entries.size();
+  for (const SettingCondition& condition : kind.conditions)
+    if (condition.needs == "calls")
+      for (const std::string_view setting : words(condition.settings)) erase(entry, setting);
+  return entry.entries.size() < before;
+}
+
 void stop_publishing(Rewiring& edit, const Link& publish) {
   const GroupSpec& service = *publish.from;
   YamlNode entry = edit.entry_of(service);
-  if (yaml_at(entry, {"calls", publish.to->name}) == nullptr) {
-    edit.set(service, "publishes_to", "none");
-  } else {
+  const bool is_in_calls = yaml_at(entry, {"calls", publish.to->name}) != nullptr;
+  if (is_in_calls)
     erase(entry.find("calls")->value, publish.to->name);
+  else
+    erase(entry, "publishes_to");
+  if (!service.handlers.empty()) erase_steps_to(entry.find("handles")->value, publish.to->name);
+  // No override removes a single setting, so this replaces the group.
+  if (service.values.calls().size() == 1 && erase_settings_of_calls(entry, *service.kind))
+    return edit.set(service, "", flow_yaml(entry));
+  if (is_in_calls)
     edit.set(service, "calls", flow_yaml(*child(entry, "calls")));
-  }
-  if (!service.handlers.empty()) {
-    erase_steps_to(entry.find("handles")->value, publish.to->name);
-    edit.set(service, "handles", flow_yaml(*child(entry, "handles")));
-  }
+  else
+    edit.set(service, "publishes_to", "none");
+  if (!service.handlers.empty()) edit.set(service, "handles", flow_yaml(*child(entry, "handles")));
 }
 
 std::vector<Change> add_outbox(const Site& site) {
