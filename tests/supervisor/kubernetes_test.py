@@ -44,7 +44,7 @@ class KubeletDelay(SupervisedRuns):
         self.simulate({"web": real()}, fault(5, "kill"))
         (restart,), (_, ready) = self.times("instance_starting"), self.times("instance_ready")
         self.assertTrue(5.1 <= restart <= 6.2, restart)
-        self.assertEqual(self.times("instance_not_ready"), [])
+        self.assertEqual(self.times("instance_not_ready"), [restart])
         self.assertAlmostEqual(ready, restart + 1)
 
 

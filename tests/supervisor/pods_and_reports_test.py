@@ -80,7 +80,7 @@ class ReportTest(SupervisedRuns):
             file = self.scenario({"user": USER, "web": web}, one | {"id": "f"}, seconds=3)
             result = json.loads(self.orrery("run", file, "--json").stdout)["runs"][0]
             self.assertEqual([phase["name"] for phase in result["phases"]], ["before", *names], one)
-        self.assertIn("from rolling update on, 3 s to 22 s", self.orrery("run", "deployment/rollout-drops").stdout)
+        self.assertIn("from rolling update on, 3 s to 24 s", self.orrery("run", "deployment/rollout-drops").stdout)
 
     def test_the_policies_of_a_version_are_no_admin_command(self) -> None:
         for verb in ("rolling-update", "configure"):

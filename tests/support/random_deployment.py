@@ -15,7 +15,8 @@ def random_deployment(draw: random.Random) -> Settings:
         section["readiness_probe"] = {"period": f"{draw.randint(200, 600)}ms", "timeout": "500ms"}
     if draw.random() < 0.4:
         section["liveness_probe"] = {"period": "500ms", "timeout": "500ms", "initial_delay": "1s"}
-    section["sync_period"] = f"{draw.choice([0, 100, 250])}ms"
+    # Callers go on with `draw`, and their documented seeds must keep their systems.
+    section["sync_period"] = f"{random.Random(section['start_time']).choice([0, 100, 250])}ms"
     return section
 
 
