@@ -30,7 +30,7 @@ bool loses_disk_with_pod(const GroupSpec& group) {
 }  // namespace
 
 void Container::add_node(Deployment& deployment, NodeId node) {
-  if (nodes_.empty()) retry_draws_.emplace(world_.seed(), world_.node_name(node), "restarts");
+  if (nodes_.empty()) retry_draws_ = RandomStream(world_.seed(), world_.node_name(node), "restarts");
   nodes_.push_back(node);
   deployments_.push_back(&deployment);
   world_.supervise(node, *this);
@@ -314,7 +314,7 @@ void Container::restart_later() {
   if (is_held()) return set_phase(Phase::not_ready);
   const Duration delay = RestartBackoff::until_successful_try(
       has_failed_probe_ ? backoff_.after_failed_probe(world_.now()) : backoff_.after_exit(world_.now()),
-      std::min(settings_.sync_period * kSyncsPerRetry, settings_.backoff), *retry_draws_);
+      std::min(settings_.sync_period * kSyncsPerRetry, settings_.backoff), retry_draws_);
   if (delay > Duration()) set_phase(Phase::backing_off, delay);
   process_.after(delay, [this] { start(); });
 }

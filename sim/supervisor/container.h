@@ -6,7 +6,6 @@
 #pragma once
 
 #include <list>
-#include <optional>
 #include <vector>
 
 #include "core/supervised_process.h"
@@ -103,7 +102,7 @@ class Container final : public SupervisedProcess {
   Agenda machine_;  // cleared when a failed machine is back
   Agenda sync_;     // the requested synchronisation
   SyncClock clock_;
-  std::optional<RandomStream> retry_draws_;
+  RandomStream retry_draws_{0, 0};  // of the first node
   State state_ = State::unstarted;
   Stop stop_ = Stop::none;
   Instant stop_deadline_;
