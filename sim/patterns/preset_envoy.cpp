@@ -141,99 +141,98 @@ Preset envoy() {
   static constexpr auto kRetriesStatuses = [](Product product) {
     return std::ranges::count(listed(product.word("retry_on")), "retriable-status-codes") > 0;
   };
-  return {"envoy",
-          "ambassador",
-          "",
-          "Envoy with the v3 API and one route. Envoy was not run",
-          envoy_settings(),
-          {{"call.timeout", "per_try_timeout",
-            [](Product product) {
-              return std::string(product.has("per_try_timeout") ? product.text("per_try_timeout")
-                                 : product.has("timeout")       ? product.text("timeout")
-                                                                : "24h");
-            }},
-           // The per-try timeout starts once there is a connection (router/upstream_request.cc, onPoolReady).
-           {"call.connect_timeout", "connect_timeout",
-            [](Product product) {
-              return std::string(product.text(product.is_given("connect_timeout") ? "connect_timeout"
-                                                                                  : "connection_pool.connect_timeout"));
-            }},
-           {"on_client_timeout", "cancel"},
-           {"call.balance", "lb_policy", envoy_balance},
-           {"call.retry_budget", "budget_percent,min_retry_concurrency", retry_budget_text},
-           {"call.outlier_detection", "",
-            [](Product product) -> std::string { return product.boolean("outlier_detection") ? "{}" : ""; }},
-           {"call.outlier_detection.ejection", "base_ejection_time,max_ejection_time", ejection_times},
-           {"health_check", "",
-            [](Product product) -> std::string { return product.boolean("health_checks") ? "{}" : ""; }},
-           {"health_check.type", kTcpCheck,
-            [](Product product) -> std::string { return product.boolean(kTcpCheck) ? "tcp" : ""; }},
-           {"health_check.path", "health_checks.http_health_check.path",
-            [](Product product) {
-              const std::string& path = product.word("health_checks.http_health_check.path");
-              return path == "none" ? "" : path;
-            }},
-           {"health_check.fail_fast", "true"},
-           {"health_check.queued", "true"},
-           {"health_check.ends_ejection", "true"},
-           {"call.propagate_deadline", "false"},
-           {"call.retry.on", "retry_on",
-            [](Product product) {
-              const std::string statuses =
-                  kRetriesStatuses(product) ? " " + product.word("retriable_status_codes") : "";
-              return translated(product.word("retry_on") + statuses, kConditions);
-            }},
-           {"limits.retries", "max_retries",
-            [](Product product) { return std::to_string(std::max<std::int64_t>(1, product.integer("max_retries"))); }},
-           {"call.retry.max_attempts", "num_retries",
-            [](Product product) {
-              return std::to_string(product.integer("max_retries") == 0 ? 1 : product.integer("num_retries") + 1);
-            }},
-           {"call.retry.backoff", "base_interval,max_interval",
-            [](Product product) {
-              const Duration base = std::max(product.duration("base_interval"), Duration::milliseconds(1));
-              return range_text(
-                  base, product.has("max_interval") ? std::max(base, product.duration("max_interval")) : base * 10);
-            }},
-           // Unlike the manual's, the bound of JitteredExponentialBackOffStrategy doubles (common/backoff_strategy.cc).
-           {"call.retry.jitter", "full"},
-           {"call.retry.previous_hosts", "allow"},
-           {"call.retry.non_idempotent", "always"}},
-          [](Product product) -> Objections {
-            const bool has_policy = product.integer("num_retries") > 1 || product.text("base_interval") != "25ms" ||
-                                    product.has("max_interval");
-            return {error_if(has_policy && product.word("retry_on") == "none", "num_retries,base_interval,max_interval",
-                             "Envoy does not retry without retry_on: add it"),
-                    error_if(product.has("max_interval") &&
-                                 product.duration("max_interval") < product.duration("base_interval"),
-                             "max_interval", "Envoy requires max_interval to be at least base_interval"),
-                    error_if(kRetriesStatuses(product) == (product.word("retriable_status_codes") == "none"),
-                             "retriable_status_codes,retry_on",
-                             "retriable_status_codes and `retry_on: retriable-status-codes` need each other"),
-                    error_if(product.is_given("max_ejection_time") &&
-                                 product.duration("max_ejection_time") < product.duration("base_ejection_time"),
-                             "max_ejection_time", "max_ejection_time must be at least base_ejection_time"),
-                    incomplete_health_check(product),
-                    ambiguous_idle_timeout(product),
-                    unknown_word(product, "retriable_status_codes", kStatuses),
-                    unknown_word(product, "retry_on", kConditions)};
-          },
-          // router/router.cc drops a per-try timeout that is not shorter.
-          {{"per_try_timeout", "a longer 'timeout'",
-            [](Product product) {
-              return !product.has("per_try_timeout") || !product.has("timeout") ||
-                     product.duration("per_try_timeout") <= product.duration("timeout");
-            }},
-           {"budget_percent,min_retry_concurrency,circuit_breakers.thresholds.retry_budget", "'retry_on'", has_retries},
-           {"max_retries", "a retry budget", [](Product product) { return !has_retry_budget(product); }, "beside"},
-           {"slow_start_window", "'lb_policy: ROUND_ROBIN', the only policy whose slow start is modelled",
-            is_round_robin}},
-          {{"requests on idle connections to a silent machine, unless connection_pool is set",
-            "call.crash call.isolate call.partition"},
-           {"no_traffic_interval, which delays the second health check after a start by 60s", "health_check_failed"},
-           {"the health check that Envoy starts at once for a new endpoint", "endpoint_added"},
-           {"the curve of Envoy's slow start, which begins at 10% of the weight and also applies to a new endpoint", "",
-            has_slow_start}}};
+  return {
+      "envoy",
+      "ambassador",
+      "",
+      "Envoy with the v3 API and one route. Envoy was not run",
+      envoy_settings(),
+      {{"call.timeout", "per_try_timeout",
+        [](Product product) {
+          return std::string(product.has("per_try_timeout") ? product.text("per_try_timeout")
+                             : product.has("timeout")       ? product.text("timeout")
+                                                            : "24h");
+        }},
+       // The per-try timeout starts once there is a connection (router/upstream_request.cc, onPoolReady).
+       {"call.connect_timeout", "connect_timeout",
+        [](Product product) {
+          return std::string(product.text(product.is_given("connect_timeout") ? "connect_timeout"
+                                                                              : "connection_pool.connect_timeout"));
+        }},
+       {"on_client_timeout", "cancel"},
+       {"call.balance", "lb_policy", envoy_balance},
+       {"call.retry_budget", "budget_percent,min_retry_concurrency", retry_budget_text},
+       {"call.outlier_detection", "",
+        [](Product product) -> std::string { return product.boolean("outlier_detection") ? "{}" : ""; }},
+       {"call.outlier_detection.ejection", "base_ejection_time,max_ejection_time", ejection_times},
+       {"health_check", "",
+        [](Product product) -> std::string { return product.boolean("health_checks") ? "{}" : ""; }},
+       {"health_check.type", kTcpCheck,
+        [](Product product) -> std::string { return product.boolean(kTcpCheck) ? "tcp" : ""; }},
+       {"health_check.path", "health_checks.http_health_check.path",
+        [](Product product) {
+          const std::string& path = product.word("health_checks.http_health_check.path");
+          return path == "none" ? "" : path;
+        }},
+       {"health_check.fail_fast", "true"},
+       {"health_check.queued", "true"},
+       {"health_check.ends_ejection", "true"},
+       {"call.propagate_deadline", "false"},
+       {"call.retry.on", "retry_on",
+        [](Product product) {
+          const std::string statuses = kRetriesStatuses(product) ? " " + product.word("retriable_status_codes") : "";
+          return translated(product.word("retry_on") + statuses, kConditions);
+        }},
+       {"limits.retries", "max_retries",
+        [](Product product) { return std::to_string(std::max<std::int64_t>(1, product.integer("max_retries"))); }},
+       {"call.retry.max_attempts", "num_retries",
+        [](Product product) {
+          return std::to_string(product.integer("max_retries") == 0 ? 1 : product.integer("num_retries") + 1);
+        }},
+       {"call.retry.backoff", "base_interval,max_interval",
+        [](Product product) {
+          const Duration base = std::max(product.duration("base_interval"), Duration::milliseconds(1));
+          return range_text(base,
+                            product.has("max_interval") ? std::max(base, product.duration("max_interval")) : base * 10);
+        }},
+       // Unlike the manual's, the bound of JitteredExponentialBackOffStrategy doubles (common/backoff_strategy.cc).
+       {"call.retry.jitter", "full"},
+       {"call.retry.previous_hosts", "allow"},
+       {"call.retry.non_idempotent", "always"}},
+      [](Product product) -> Objections {
+        const bool has_policy = product.integer("num_retries") > 1 || product.text("base_interval") != "25ms" ||
+                                product.has("max_interval");
+        return {error_if(has_policy && product.word("retry_on") == "none", "num_retries,base_interval,max_interval",
+                         "Envoy does not retry without retry_on: add it"),
+                error_if(
+                    product.has("max_interval") && product.duration("max_interval") < product.duration("base_interval"),
+                    "max_interval", "Envoy requires max_interval to be at least base_interval"),
+                error_if(kRetriesStatuses(product) == (product.word("retriable_status_codes") == "none"),
+                         "retriable_status_codes,retry_on",
+                         "retriable_status_codes and `retry_on: retriable-status-codes` need each other"),
+                error_if(product.is_given("max_ejection_time") &&
+                             product.duration("max_ejection_time") < product.duration("base_ejection_time"),
+                         "max_ejection_time", "max_ejection_time must be at least base_ejection_time"),
+                incomplete_health_check(product),
+                ambiguous_idle_timeout(product),
+                unknown_word(product, "retriable_status_codes", kStatuses),
+                unknown_word(product, "retry_on", kConditions)};
+      },
+      // router/router.cc drops a per-try timeout that is not shorter.
+      {{"per_try_timeout", "a longer 'timeout'",
+        [](Product product) {
+          return !product.has("per_try_timeout") || !product.has("timeout") ||
+                 product.duration("per_try_timeout") <= product.duration("timeout");
+        }},
+       {"budget_percent,min_retry_concurrency,circuit_breakers.thresholds.retry_budget", "'retry_on'", has_retries},
+       {"max_retries", "a retry budget", [](Product product) { return !has_retry_budget(product); }, "beside"},
+       {"slow_start_window", "'lb_policy: ROUND_ROBIN', the only policy whose slow start is modelled", is_round_robin}},
+      {{"requests on idle connections to a silent machine, unless connection_pool is set",
+        "call.crash call.isolate call.partition"},
+       {"no_traffic_interval, which delays the second health check after a start by 60s", "health_check_failed"},
+       {"the health check that Envoy starts at once for a new endpoint", "endpoint_added"},
+       {"the curve of Envoy's slow start, which begins at 10% of the weight and also applies to a new endpoint", "",
+        has_slow_start}}};
 }
 
 }  // namespace orrery::products

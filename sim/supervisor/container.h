@@ -106,7 +106,7 @@ class Container final : public SupervisedProcess {
   State state_ = State::unstarted;
   Stop stop_ = Stop::none;
   Instant stop_deadline_;
-  bool is_ready_ = false;  // as last reported; a failed machine reports nothing
+  bool is_ready_ = false;   // as last reported; a failed machine reports nothing
   bool is_noticed_ = true;  // the supervisor has seen the latest process
   bool has_failed_probe_ = false;
   bool is_machine_down_ = false;

@@ -59,7 +59,8 @@ def otlp(spans: list[Span], is_old: bool = False) -> Any:
 
     outer, inner = ("batches", "instrumentationLibrarySpans") if is_old else ("resourceSpans", "scopeSpans")
     return {outer: [{"resource": {"attributes": attributes({"service.name": group[0].service} | resource(group[0]))},
-                     inner: [{"spans": [one(span) for span in group]}]} for group in grouped(spans, "service", "namespace")]}
+                     inner: [{"spans": [one(span) for span in group]}]}
+                    for group in grouped(spans, "service", "namespace")]}
 
 
 def jaeger(spans: list[Span]) -> Any:

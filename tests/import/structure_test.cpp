@@ -54,6 +54,7 @@ ImportReport checked_with(const CleaningBug& in_cleaning, const DraftingBug& in_
 
 std::vector<std::string> call_verdicts(const ImportReport& report) {
   std::vector<std::string> verdicts;
+  verdicts.reserve(report.calls.size());
   for (const CallFit& call : report.calls) verdicts.push_back(call_cells(call).front() + " " + call_cells(call).back());
   return verdicts;
 }

@@ -246,7 +246,7 @@ TEST_CASE("a product's name that has no effect causes one warning at its place")
       INFO(group << setting);
       const std::string directory =
           group.starts_with("kind: shard") ? "  map: { kind: shard-directory, shards: one }\n" : "";
-      const Scenario scenario = load(with_group(group + "\n    " + std::string(setting)) + directory);
+      const Scenario scenario = load(with_group(std::string(group).append("\n    ").append(setting)) + directory);
       REQUIRE(scenario.warnings.size() == 1);
       CHECK(scenario.warnings.front().line == 6);
       CHECK_THAT(scenario.warnings.front().text, Catch::Contains(std::string(setting.substr(0, setting.find(':')))) &&

@@ -57,7 +57,8 @@ class ProbeTypes(SupervisedRuns):
 
     def test_only_a_request_notices_a_hang_or_errors(self) -> None:
         for verb in ("pause", "outage"):
-            found = [bool(self.liveness_failures({"type": kind}, fault(5, verb))) for kind in ("request", "tcp", "exec")]
+            found = [bool(self.liveness_failures({"type": kind}, fault(5, verb)))
+                     for kind in ("request", "tcp", "exec")]
             self.assertEqual(found, [True, False, False], verb)
 
     def test_a_tcp_probe_fails_when_the_listen_queue_is_full(self) -> None:

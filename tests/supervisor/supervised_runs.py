@@ -14,7 +14,8 @@ WORKER = {"kind": "subscriber", "subscribes_to": "events"}
 
 def service(**deployment: Any) -> Settings:
     """Its supervisor acts at once, so that times are exact. kubernetes_test.py tests the delay."""
-    return {"kind": "service", "deployment": ({} if "same_process" in deployment else {"sync_period": "0s"}) | deployment}
+    immediate = {} if "same_process" in deployment else {"sync_period": "0s"}
+    return {"kind": "service", "deployment": immediate | deployment}
 
 
 def fault(at: float, verb: str, target: str = "web", lasts: float = 0, **options: Any) -> Settings:

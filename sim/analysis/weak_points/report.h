@@ -138,7 +138,7 @@ struct Report {
   bool is_healthy = true;               // without any fault
   std::size_t runs = 0, planned = 0;
   bool is_cut_short = false;
-  explain::Assumptions assumed = {};  // those on the path of the worst result come first
+  explain::Assumptions assumed = {};      // those on the path of the worst result come first
   std::vector<AssumedLimit> limits = {};  // in the order of the file
 };
 
