@@ -23,13 +23,16 @@ target_link_options(orrery_module PRIVATE -O1 -fwasm-exceptions --no-entry -Wno-
   -sEXPORTED_FUNCTIONS=_orrery_call,_malloc,_free -sEXPORTED_RUNTIME_METHODS=FS,stringToNewUTF8,UTF8ToString
   -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=2GB -sSTACK_SIZE=8MB)
 # The linker cannot merge equal or similar functions, of which templates make many. The passes before that make more of
-# them equal, and help the compression. Together they take about half a minute.
+# them equal, and help the compression. The last two lines of passes save another 30 kB. Together they take less
+# than a minute.
 add_custom_command(TARGET orrery_module POST_BUILD
   COMMAND wasm-opt --enable-exception-handling --enable-sign-ext --enable-mutable-globals
     --shrink-level 1 --duplicate-function-elimination
     --dae --simplify-locals --vacuum --remove-unused-names --remove-unused-brs --merge-blocks --optimize-instructions
     --coalesce-locals --reorder-locals --vacuum
-    --duplicate-function-elimination --merge-similar-functions --remove-unused-module-elements orrery.wasm -o orrery.wasm
+    --duplicate-function-elimination --merge-similar-functions --remove-unused-module-elements
+    --precompute --rse --vacuum --remove-unused-brs --optimize-instructions --duplicate-function-elimination
+    --generate-stack-ir --optimize-stack-ir orrery.wasm -o orrery.wasm
   WORKING_DIRECTORY ${PROJECT_BINARY_DIR}/module)
 
 # The page adds the public files of a course's exercises and challenges. Their folders may also hold solutions.
