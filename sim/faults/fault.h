@@ -108,7 +108,7 @@ struct Fault {
   // Of the options `to` and `endpoint`, one node, drawn where several match; of `call` the group.
   std::optional<Selector> to = {};
   std::vector<ConfigurationChange> set = {};  // of a verb that needs_configuration, or a rolling update
-  bool optional = false;                      // true: hitting nothing is no error
+  bool optional = false;                      // true: a run in which it does nothing can pass
   // Where the scenario file says whom it hits: from 1, the column in bytes; 0: not in the file.
   int line = 0, column = 0;
   bool is_enabled = true;  // false: it never strikes, but others can still refer to its times

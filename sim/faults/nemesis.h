@@ -57,6 +57,7 @@ struct Nemesis {
   std::vector<std::string> kinds;
   std::optional<int> down;  // how many nodes of each group may be down at once; otherwise a minority
   ParameterValues values;   // of nemesis_parameters
+  bool optional = false;    // true: a run in which it injects nothing can pass
 
   // The greatest number of nodes of this group that its faults take away at one time: by a crash, a pause, a stalled
   // disk, isolation or a partition (its smaller side). A bridge counts as all of them: its halves are minorities.

@@ -106,6 +106,7 @@ struct Metric {
   std::string_view finding = {};
   double harmless = 0;
   bool is_safety = false;  // it counts incorrect behaviour, although its `harm` is not one of data
+  bool omits_failures = false;  // it times only successes, so a bound adds the failed requests as too slow
 };
 
 // Metrics about one thing, computed together.

@@ -17,6 +17,8 @@ struct Window {
   // The end as it was written.
   Instant written_end() const { return is_closed ? end - Duration::nanoseconds(1) : end; }
   bool contains(Instant t) const { return begin <= t && t < end; }
+  // A request belongs to the period in which it began. A sliding window cannot wait for it, so there its end counts.
+  Instant date_of_request(Instant began, Instant ended) const { return is_sliding ? ended : began; }
   // The part of the period that lies inside the window.
   Duration overlap(Instant from, Instant to) const {
     return std::max(Duration(), std::min(to, end) - std::max(from, begin));

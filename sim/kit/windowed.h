@@ -21,7 +21,7 @@ class Windowed {
  public:
   explicit Windowed(const Window& window) : window_(window) {}
 
-  // `time` must not decrease.
+  // In a sliding window, `time` must not decrease.
   void add(Instant time, const Item& item) {
     if (!window_.contains(time)) return;
     summary_.add(item);

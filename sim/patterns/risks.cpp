@@ -1,5 +1,7 @@
 #include "patterns/risks.h"
 
+#include <algorithm>
+
 namespace orrery {
 
 std::span<const std::string_view> loss_invariants() {
@@ -33,6 +35,21 @@ std::span<const std::string_view> loss_metrics() {
   static constexpr std::string_view kNames[] = {"data_lost",       "commits_lost",  "writes_lost",
                                                 "shadowed_writes", "lost_messages", "events_missed"};
   return kNames;
+}
+
+std::string_view stale_write_metric() { return "stale_writes"; }
+
+std::string_view stale_write_invariant() { return "no-stale-writes"; }
+
+std::span<const std::string_view> leaderless_metrics() {
+  static constexpr std::string_view kNames[] = {"leaderless_time"};
+  return kNames;
+}
+
+bool can_allow_harm(const Metric& metric) {
+  const auto has = [&](std::span<const std::string_view> names) { return std::ranges::count(names, metric.name) > 0; };
+  return metric.harm <= Harm::failed_requests || is_of_leaders(metric.harm) || has(difference_metrics()) ||
+         has(leaderless_metrics());
 }
 
 }  // namespace orrery

@@ -41,11 +41,17 @@ Verdict judge_bounds(const FigureRange& figure, const std::optional<FigureRange>
   return Verdict::held;
 }
 
-std::string unanswered_text(MetricUnit unit, const FigureRange& range) {
+std::string range_text(MetricUnit unit, const FigureRange& range) {
+  const auto requests = [](std::int64_t count, std::string_view noun) {
+    return counted_noun(static_cast<std::size_t>(count), noun);
+  };
+  const std::string failed = requests(range.failed, "failed request");
+  if (std::isinf(range.low)) return fmt::format("too slow with the {}", failed);
+  if (range.unanswered == 0) return fmt::format("{} with the {}", figure_text(unit, range.low), failed);
   const bool has_high = std::isfinite(range.high) && range.high > range.low;
-  return fmt::format("{} {} with the {}", figure_text(unit, range.low),
+  return fmt::format("{} {} with the {}{}", figure_text(unit, range.low),
                      has_high ? "to " + figure_text(unit, range.high) : "or more",
-                     counted_noun(static_cast<std::size_t>(range.unanswered), "unanswered request"));
+                     requests(range.unanswered, "unanswered request"), range.failed > 0 ? " and the " + failed : "");
 }
 
 }  // namespace orrery

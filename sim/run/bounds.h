@@ -1,4 +1,4 @@
-// Judges a bound on a figure that unanswered requests leave uncertain.
+// Judges a bound on a figure that leaves out unanswered or failed requests.
 #pragma once
 
 #include <optional>
@@ -24,7 +24,7 @@ Verdict judge_bounds(const FigureRange& figure, const std::optional<FigureRange>
 JudgedValue bound_numbers(MetricUnit unit, const Expectation& expectation);
 JudgedValue bound_numbers(MetricUnit unit, const Bounds& bounds);
 
-// "8.79% to 100.00% with the 1182 unanswered requests"
-std::string unanswered_text(MetricUnit unit, const FigureRange& range);
+// "8.79% to 100.00% with the 1182 unanswered requests", "too slow with the 410 failed requests"
+std::string range_text(MetricUnit unit, const FigureRange& range);
 
 }  // namespace orrery

@@ -10,6 +10,7 @@
 #include "patterns/registry.h"
 #include "run/bounds.h"
 #include "run/expectation_text.h"
+#include "text/percent.h"
 
 namespace orrery {
 
@@ -34,13 +35,16 @@ Verdict judge_multiple(const Expectation& expectation, const FigureRange& figure
     const double factor = read_bound(MetricUnit::ratio, *text);
     return FigureRange{factor * other.low, factor * other.high};
   };
+  // Two latencies that failures make endless have no ratio.
+  if (figure.failed > 0 && std::isinf(figure.low) && std::isinf(other.low)) return Verdict::undecided;
   return judge_bounds(figure, multiple(expectation.at_least), multiple(expectation.at_most));
 }
 
 // The lowest and the highest ratio that two ranges allow.
 FigureRange ratio_range(const FigureRange& figure, const FigureRange& other) {
   const double low = figure.low / other.high, high = figure.high / other.low;
-  return {std::isfinite(low) ? low : 0, std::isnan(high) ? HUGE_VAL : high, figure.unanswered + other.unanswered};
+  return {std::isfinite(low) ? low : 0, std::isnan(high) ? HUGE_VAL : high, figure.unanswered + other.unanswered,
+          figure.failed + other.failed};
 }
 
 Finding judge(const Expectation& expectation, const RunResult* result, const RunResult* other) {
@@ -59,13 +63,14 @@ Finding judge(const Expectation& expectation, const RunResult* result, const Run
   const double times = *ours->figure / *theirs->figure;
   if (!std::isnan(times)) numbers.value = times;
   if (std::isfinite(times))
-    text += times < 1 ? fmt::format(", {:.1f}% of that", 100 * times) : fmt::format(", {:.1f} times as much", times);
+    text += times < 1 ? fmt::format(", {} of that", rounded_percent(times, 1))
+                      : fmt::format(", {:.1f} times as much", times);
   const FigureRange own = exactly(*ours->figure), others = exactly(*theirs->figure);
   const Verdict verdict = judge_multiple(expectation, ours->range.value_or(own), theirs->range.value_or(others));
   if (verdict != judge_multiple(expectation, own, others)) {
     numbers.range = ratio_range(ours->range.value_or(own), theirs->range.value_or(others));
-    if (ours->range) text += fmt::format("; {} has {}", expectation.variant, unanswered_text(unit, *ours->range));
-    if (theirs->range) text += fmt::format("; {} has {}", expectation.than, unanswered_text(unit, *theirs->range));
+    if (ours->range) text += fmt::format("; {} has {}", expectation.variant, range_text(unit, *ours->range));
+    if (theirs->range) text += fmt::format("; {} has {}", expectation.than, range_text(unit, *theirs->range));
   }
   return {verdict, fmt::format("{} ({})", text, bounds), numbers};
 }

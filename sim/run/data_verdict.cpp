@@ -8,19 +8,16 @@
 
 #include <fmt/format.h>
 
-#include "findings/incident.h"
-#include "findings/text.h"
 #include "kit/nothing_lost.h"
 #include "ledger/topology.h"
 #include "patterns/risks.h"
+#include "run/harm_acceptance.h"
 #include "run/invariants.h"
 #include "scenario/checks/group_checks.h"
 
 namespace orrery {
 
-namespace {
-
-bool expects(const Scenario& scenario, std::string_view invariant, bool is_violated) {
+bool expects_invariant(const Scenario& scenario, std::string_view invariant, bool is_violated) {
   return std::ranges::any_of(scenario.expectations, [&](const Expectation& expected) {
     return expected.kind == ExpectationKind::invariants && expected.subject == invariant &&
            (!is_violated || expected.is == kViolated) &&
@@ -28,40 +25,39 @@ bool expects(const Scenario& scenario, std::string_view invariant, bool is_viola
   });
 }
 
+namespace {
+
 class DataJudge {
  public:
-  DataJudge(const Scenario& scenario, const std::vector<AllowedMetric>& allowed, bool is_asked, RunResult& result)
+  DataJudge(const Scenario& scenario, std::span<const MetricQuery* const> allowed, RunResult& result)
       : scenario_(scenario),
         system_(system_of(scenario.groups.front().values)),
         allowed_(allowed),
-        is_asked_(is_asked || expects(scenario, "all", false)),
         result_(result) {}
 
   // A group's invariant can be violated by a loss at the stores behind it, or at those that feed it.
   void mark_expected_losses(const Invariants& invariants) {
     for (const std::string_view name : loss_invariants()) {
-      if (!expects(scenario_, name, true)) continue;
+      if (!expects_invariant(scenario_, name, true)) continue;
       for (const GroupSpec* group : invariants.groups_violating(name)) {
         for (const Reach& reach : group->reach) lossy_.insert(reach.group->name);
         if (group->kind->consumer)
           for (const GroupSpec* producer : system_.producers_for(*group)) lossy_.insert(producer->name);
       }
     }
-    const bool allows_any = expects(scenario_, NothingLost({}).name(), true);
+    const bool allows_any = expects_invariant(scenario_, NothingLost({}).name(), true);
     for (DataAccount& account : result_.data.accounts)
       for (DataIncident& loss : account.losses)
         loss.is_expected = allows_any || allows_loss(loss.place) || allows_loss(account.loser(loss));
   }
-
-  bool is_asked(std::string_view invariant) const { return is_asked_ || expects(scenario_, invariant, false); }
 
   void judge_losses(const DataAccount& account) {
     const NothingLost checker({});
     // A group without writes must not make `invariants: all` undecided.
     const bool is_owed_writes =
         (account.role == "store" || account.role == "consumer") &&
-        (account.acknowledged + account.lost_unacknowledged > 0 || expects(scenario_, checker.name(), false));
-    InvariantFinding* finding = is_owed_writes ? asked(checker.name(), checker.claim()) : nullptr;
+        (account.acknowledged + account.lost_unacknowledged > 0 || expects_invariant(scenario_, checker.name(), false));
+    InvariantFinding* finding = is_owed_writes ? finding_of(checker.name(), checker.claim()) : nullptr;
     if (finding == nullptr) return;
     for (const DataIncident& loss : account.losses)
       if (!loss.is_chosen && (finding->breach_is_expected || !loss.is_expected))
@@ -76,11 +72,11 @@ class DataJudge {
   }
 
   void judge_effects(DataAccount& account) {
-    InvariantFinding* finding = account.effects_once > 0 ? asked(kEffectsOnce, kEffectsOnceClaim) : nullptr;
+    InvariantFinding* finding = account.effects_once > 0 ? finding_of(kEffectsOnce, kEffectsOnceClaim) : nullptr;
     if (finding != nullptr) finding->exercised += static_cast<std::uint64_t>(account.effects_once);
     if (!account.repeated) return;
     DataIncident& repeated = *account.repeated;
-    const bool is_to_be_violated = expects(scenario_, kEffectsOnce, true);
+    const bool is_to_be_violated = expects_invariant(scenario_, kEffectsOnce, true);
     repeated.is_expected =
         is_to_be_violated || allows("double_effects", account.group) || allows("data_duplicated", account.group);
     if (finding != nullptr && (is_to_be_violated || !repeated.is_expected))
@@ -96,7 +92,7 @@ class DataJudge {
   }
 
   void judge_sagas(const DataAccount& account) {
-    InvariantFinding* finding = account.sagas() > 0 ? asked(kAllOrUndone, kAllOrUndoneClaim) : nullptr;
+    InvariantFinding* finding = account.sagas() > 0 ? finding_of(kAllOrUndone, kAllOrUndoneClaim) : nullptr;
     if (finding == nullptr) return;
     finding->exercised += static_cast<std::uint64_t>(account.sagas() - account.sagas_pending);
     if (!account.broken_saga || (!finding->breach_is_expected && allows("sagas_broken", account.group))) return;
@@ -108,19 +104,19 @@ class DataJudge {
   }
 
   void judge_copies(DataAccount& account, const Invariants& invariants) {
-    InvariantFinding* finding = account.compared > 0 || expects(scenario_, kCopiesAgree, false)
-                                    ? asked(kCopiesAgree, kCopiesAgreeClaim)
+    InvariantFinding* finding = account.compared > 0 || expects_invariant(scenario_, kCopiesAgree, false)
+                                    ? finding_of(kCopiesAgree, kCopiesAgreeClaim)
                                     : nullptr;
     if (finding != nullptr) finding->exercised += static_cast<std::uint64_t>(account.compared);
     for (DataAnomaly& difference : account.differences) {
-      difference.is_expected = expects(scenario_, kCopiesAgree, true) || allows(difference, invariants);
+      difference.is_expected = expects_invariant(scenario_, kCopiesAgree, true) || allows(difference, invariants);
       if (finding == nullptr) continue;
       const std::string text = fmt::format("{} key{} of {} differ{} from {}, the first: {}", difference.count,
                                            difference.count == 1 ? "" : "s", account.group,
                                            difference.count == 1 ? "s" : "", difference.source, difference.text);
       // A scenario that names the invariant means it, whatever its settings accept.
       if (finding->breach_is_expected ||
-          (!difference.is_expected && (!difference.is_chosen || expects(scenario_, kCopiesAgree, false))))
+          (!difference.is_expected && (!difference.is_chosen || expects_invariant(scenario_, kCopiesAgree, false))))
         violate(*finding, difference, text);
       else
         finding->unpromised = text;
@@ -128,18 +124,25 @@ class DataJudge {
   }
 
   void judge_damage() {
-    if (!expects(scenario_, kNoDamage, false)) return;
-    InvariantFinding& finding = *asked(kNoDamage, kNoDamageClaim);
+    if (!expects_invariant(scenario_, kNoDamage, false)) return;
+    InvariantFinding& finding = *finding_of(kNoDamage, kNoDamageClaim);
     finding.exercised = 1;
-    for (const findings::Incident& incident : findings::data_incidents(result_.data)) {
-      const RunFinding& damage = incident.finding;
-      if (!is_of_data(damage.kind) || (incident.is_by_product && !findings::repeats_own_effect(damage, system_)))
-        continue;
-      const Instant time = damage.episodes.empty() ? result_.end : damage.episodes.front().begin;
-      const auto count = static_cast<std::int64_t>(damage.amount);
-      violate(finding, {.place = damage.subject, .count = count, .time = time, .record = damage.record},
-              harm_text(damage) + (damage.example.empty() ? "" : ". The first: " + damage.example));
-    }
+    for (const RunHarm& harm : result_.harms)
+      if (is_damage(harm.name.harm))
+        violate(finding,
+                {.place = harm.name.subject,
+                 .count = static_cast<std::int64_t>(harm.amount),
+                 .time = harm.example.empty() ? result_.end : harm.time,
+                 .record = harm.record},
+                harm.text + (harm.example.empty() ? "" : ". The first: " + harm.example));
+    for (const InvariantFinding& other : result_.invariants)
+      if (&other != &finding && !other.breaches.empty() && !other.restates_harm)
+        violate(finding,
+                {.place = {},
+                 .count = static_cast<std::int64_t>(other.breach_count),
+                 .time = other.breaches.front().time,
+                 .record = other.breaches.front().record},
+                fmt::format("{} was violated: {}", other.name, breach_sentence(other.breaches.front())));
     for (const DataAccount& account : result_.data.accounts)
       if (account.unknown > 0) {
         ++finding.doubt_count;
@@ -160,19 +163,17 @@ class DataJudge {
       for (const GroupSpec* checked : invariants.groups_checking(finding.name))
         if (checked == group || checked->linked(LinkType::stores_in) == group)
           finding.unpromised = fmt::format("{} does not recognise every retry: {}", account.group, repeated->text);
-      if (!finding.unpromised.empty() && expects(scenario_, finding.name, false))
+      if (!finding.unpromised.empty() && expects_invariant(scenario_, finding.name, false))
         violate(finding, *repeated, std::exchange(finding.unpromised, {}));
     }
   }
 
  private:
-  // nullptr if the scenario does not ask for the invariant.
-  InvariantFinding* asked(std::string_view name, std::string_view claim) {
-    if (!is_asked(name)) return nullptr;
+  InvariantFinding* finding_of(std::string_view name, std::string_view claim) {
     auto finding = std::ranges::find(result_.invariants, name, &InvariantFinding::name);
     if (finding == result_.invariants.end())
       finding = result_.invariants.insert(finding, {std::string(name), std::string(claim), 0, {}, 0});
-    finding->breach_is_expected = expects(scenario_, name, true);
+    finding->breach_is_expected = expects_invariant(scenario_, name, true);
     return &*finding;
   }
 
@@ -185,9 +186,9 @@ class DataJudge {
   }
 
   bool allows(std::string_view metric, const std::string& group) const {
-    return std::ranges::any_of(allowed_, [&](const AllowedMetric& bound) {
-      return bound.metric == metric &&
-             std::ranges::any_of(bound.nodes, [&](NodeId node) { return system_.group_of(node)->name == group; });
+    return std::ranges::any_of(allowed_, [&](const MetricQuery* bound) {
+      return bound->metric->name == metric &&
+             std::ranges::any_of(bound->nodes, [&](NodeId node) { return system_.group_of(node)->name == group; });
     });
   }
   // An expectation on the copy, or on a group that calls it, allows the difference. So does one that allows its cause.
@@ -197,7 +198,7 @@ class DataJudge {
       for (const std::string_view metric : difference_metrics())
         if (allows(metric, group.name)) return true;
       for (const std::string_view name : difference_invariants())
-        if (expects(scenario_, name, true) && std::ranges::count(invariants.groups_violating(name), &group) > 0)
+        if (expects_invariant(scenario_, name, true) && std::ranges::count(invariants.groups_violating(name), &group) > 0)
           return true;
     }
     if (difference.anomaly == Anomaly::repeated)
@@ -230,27 +231,26 @@ class DataJudge {
 
   const Scenario& scenario_;
   const SystemGraph& system_;
-  const std::vector<AllowedMetric>& allowed_;
-  const bool is_asked_;
+  const std::span<const MetricQuery* const> allowed_;
   RunResult& result_;
   std::set<std::string> lossy_;  // groups
 };
 
 }  // namespace
 
-void add_findings(const Scenario& scenario, const Invariants& invariants, const std::vector<AllowedMetric>& allowed,
-                  bool is_asked, RunResult& result) {
+void add_findings(const Scenario& scenario, const Invariants& invariants, std::span<const MetricQuery* const> allowing,
+                  RunResult& result) {
   if (scenario.groups.empty()) return;
   std::vector<DataChecker*> checkers;
   for (const auto& checker : invariants.checkers())
     if (auto* reader = dynamic_cast<DataChecker*>(checker.get())) checkers.push_back(reader);
   // The violations that the scenario expects come first, because they allow losses.
   const auto others = std::ranges::stable_partition(
-      checkers, [&](const DataChecker* checker) { return expects(scenario, checker->name(), true); });
-  for (DataChecker* checker : std::span(checkers.begin(), others.begin())) checker->read(result.data, true);
-  DataJudge judge(scenario, allowed, is_asked, result);
+      checkers, [&](const DataChecker* checker) { return expects_invariant(scenario, checker->name(), true); });
+  for (DataChecker* checker : std::span(checkers.begin(), others.begin())) checker->read(result.data);
+  DataJudge judge(scenario, allowing, result);
   judge.mark_expected_losses(invariants);
-  for (DataChecker* checker : others) checker->read(result.data, judge.is_asked(checker->name()));
+  for (DataChecker* checker : others) checker->read(result.data);
   std::ranges::copy(invariants.findings(), std::back_inserter(result.invariants));
   for (DataAccount& account : result.data.accounts) {
     judge.judge_losses(account);
@@ -260,6 +260,7 @@ void add_findings(const Scenario& scenario, const Invariants& invariants, const 
     judge.judge_copies(account, invariants);
   }
   for (const DataAccount& account : result.data.accounts) judge.reconcile(account, invariants);
+  judge_harms(scenario, invariants, allowing, result);
   judge.judge_damage();
 }
 

@@ -1,8 +1,8 @@
 // What the ledger's report means for the verdict (docs/repair/data.md).
 #pragma once
 
+#include <span>
 #include <string_view>
-#include <vector>
 
 #include "run/result.h"
 
@@ -10,9 +10,12 @@ namespace orrery {
 
 class Invariants;
 
-// Adds to `result.invariants` what the checkers and the ledger have found. It marks the ledger's incidents that the
-// scenario expects. The others are violations if the scenario asks for their invariant, or with `is_asked`.
-void add_findings(const Scenario& scenario, const Invariants& invariants, const std::vector<AllowedMetric>& allowed,
-                  bool is_asked, RunResult& result);
+// Whether the scenario names the invariant in an expectation; with `is_violated`, in one that it is violated.
+bool expects_invariant(const Scenario& scenario, std::string_view invariant, bool is_violated);
+
+// Adds to `result.invariants` and `result.harms` what the checkers and the ledger have found, and marks what the
+// scenario accepts. `result.harms` has those of a HarmWatch, and `allowing` is as HarmWatch::allowing_bounds.
+void add_findings(const Scenario& scenario, const Invariants& invariants, std::span<const MetricQuery* const> allowing,
+                  RunResult& result);
 
 }  // namespace orrery

@@ -79,11 +79,11 @@ std::string bounds_text(const Expectation& expectation) {
   if (expectation.at_most) add("at most", *expectation.at_most);
   if (expectation.is && expectation.kind != ExpectationKind::state)
     add(expectation.kind == ExpectationKind::invariants ? "should be" : "exactly", *expectation.is);
-  return text;
+  return expectation.is_for_successes ? text + " for successes" : text;
 }
 
 Finding with_hint(Finding finding, const Expectation& expectation) {
-  if (finding.verdict != Verdict::held && !expectation.hint.empty())
+  if (!passes(finding.verdict) && !expectation.hint.empty())
     finding.figure += fmt::format(". Hint: {}", expectation.hint);
   return finding;
 }

@@ -56,10 +56,6 @@ Verdict judge_figure(const Expectation& expectation, MetricUnit unit, const Figu
   return within == Verdict::held || equal == Verdict::failed ? equal : within;
 }
 
-bool allows(const Expectation& expectation, MetricUnit unit, double figure) {
-  return judge_figure(expectation, unit, exactly(figure)) == Verdict::held;
-}
-
 // Of an invariant that the scenario is to show broken.
 Finding find_violation(const InvariantFinding& invariant) {
   if (invariant.breach_count == 0)
@@ -97,7 +93,7 @@ Finding find_invariants(const Expectation& expectation, const std::vector<Invari
     return {Verdict::failed, fmt::format("violated: {}", fmt::join(names[State::violated], ", "))};
   if (names.contains(State::not_checked))
     return {Verdict::undecided, fmt::format("not checked: {}", fmt::join(names[State::not_checked], ", "))};
-  if (all && names.empty()) return {Verdict::held, "this run has no invariants"};
+  if (all && names.empty()) return {is_any_exercised ? Verdict::held : Verdict::unchecked, "this run has no invariants"};
   if (!is_any_exercised && (!all || names.contains(State::not_exercised)))
     return {Verdict::undecided, all ? "none was exercised in this run" : "not exercised in this run"};
   std::string text = fmt::format("{} held", names[State::held].size());
@@ -224,6 +220,12 @@ void Expectations::on_finish(Instant end) {
     if (item.watch) item.watch->on_interval(*view_, end);
 }
 
+std::optional<FigureRange> Expectations::range_of(const Item& item, const Metrics& metrics,
+                                                  std::size_t first_query) const {
+  const std::size_t query = first_query + *item.query;
+  return item.expectation->is_for_successes ? metrics.range(query) : metrics.range_with_failures(query);
+}
+
 Finding Expectations::judge_metric(const Item& item, const Metrics& metrics, std::size_t first_query) const {
   const Expectation& expectation = *item.expectation;
   const MetricUnit unit = queries_[*item.query].metric->unit;
@@ -236,10 +238,10 @@ Finding Expectations::judge_metric(const Item& item, const Metrics& metrics, std
   numbers.value = figure;
   numbers.left_out = metrics.left_out(first_query + *item.query);
   if (numbers.left_out > 0) found.figure += " " + left_out_text(numbers.left_out);
-  if (const auto range = metrics.range(first_query + *item.query)) {
+  if (const auto range = range_of(item, metrics, first_query)) {
     const Verdict verdict = judge_figure(expectation, unit, *range);
     if (verdict != found.verdict && (figure || verdict == Verdict::failed)) {
-      found = {verdict, found.figure + ", but " + unanswered_text(unit, *range)};
+      found = {verdict, found.figure + ", but " + range_text(unit, *range)};
       numbers.range = range;
     }
   }
@@ -271,16 +273,14 @@ std::vector<ExpectationFinding> Expectations::findings(const Metrics& metrics, s
   return findings;
 }
 
-std::vector<AllowedMetric> Expectations::allowed(const Metrics& metrics, std::size_t first_query) const {
-  std::vector<AllowedMetric> allowed;
-  for (const Item& item : items_) {
-    if (!item.query) continue;
-    const MetricQuery& query = queries_[*item.query];
-    const double figure = metrics.figure(first_query + *item.query).value_or(0);
-    if (figure > 0 && (!item.expectation->than.empty() || allows(*item.expectation, query.metric->unit, figure)))
-      allowed.push_back({query.metric->name, query.nodes});
-  }
-  return allowed;
+std::vector<MetricBound> Expectations::bounds(const Metrics& metrics, std::size_t first_query) const {
+  std::vector<MetricBound> bounds;
+  for (const Item& item : items_)
+    if (item.query)
+      bounds.push_back({&queries_[*item.query], metrics.figure(first_query + *item.query),
+                        !item.expectation->than.empty() ||
+                            judge_metric(item, metrics, first_query).verdict == Verdict::held});
+  return bounds;
 }
 
 std::vector<ComparedFigure> Expectations::compared(const Metrics& metrics, std::size_t first_query) const {
@@ -293,7 +293,7 @@ std::vector<ComparedFigure> Expectations::compared(const Metrics& metrics, std::
       continue;
     }
     compared.figure = metrics.figure(first_query + *item.query);
-    compared.range = metrics.range(first_query + *item.query);
+    compared.range = range_of(item, metrics, first_query);
     compared.text = compared.figure ? figure_text(queries_[*item.query].metric->unit, compared.figure)
                                     : std::string("nothing was measured");
   }

@@ -40,9 +40,10 @@ struct InvariantFinding {
   // What could not be told: neither held nor violated.
   std::vector<Breach> doubts = {};  // the first few
   std::uint64_t doubt_count = 0;
-  bool breach_is_expected = false;  // the scenario is to show it broken
+  bool breach_is_expected = false;  // the scenario is to show it broken, or accepts that
   std::string unpromised = {};      // why some group does not promise it; empty: all do
   bool is_of_ledger = false;        // its breaches restate the incidents of RunResult::data; not stored
+  bool restates_harm = false;       // RunResult::harms has what violated it, so accepting that excuses it
 
   enum class State : std::uint8_t { held, violated, not_promised, not_exercised, not_checked };
   State state() const {
@@ -76,10 +77,11 @@ struct ComparedFigure {
   std::optional<FigureRange> range = {};
 };
 
-// A metric that is above zero, as an expectation allows.
-struct AllowedMetric {
-  std::string_view metric;
-  std::vector<NodeId> nodes;
+// An expectation on a metric, once the run is over.
+struct MetricBound {
+  const MetricQuery* query = nullptr;
+  std::optional<double> figure;
+  bool holds = false;  // a comparison of variants is judged later, and counts as holding
 };
 
 class Expectations final : public Sink {
@@ -102,7 +104,8 @@ class Expectations final : public Sink {
                                            const std::vector<InvariantFinding>& invariants) const;
   // Of the expectations that hold two variants against each other, this one's figures.
   std::vector<ComparedFigure> compared(const Metrics& metrics, std::size_t first_query) const;
-  std::vector<AllowedMetric> allowed(const Metrics& metrics, std::size_t first_query) const;
+  // In the order of queries().
+  std::vector<MetricBound> bounds(const Metrics& metrics, std::size_t first_query) const;
 
  private:
   struct Item;
@@ -110,6 +113,7 @@ class Expectations final : public Sink {
   void add_metric(Item& item);
   void add_event(Item& item);
   void add_state(Item& item);
+  std::optional<FigureRange> range_of(const Item& item, const Metrics& metrics, std::size_t first_query) const;
   Finding judge_metric(const Item& item, const Metrics& metrics, std::size_t first_query) const;
 
   const Scenario& scenario_;

@@ -13,9 +13,9 @@ namespace orrery {
 std::string contacts_text(const FaultFinding& fault);
 // The scenario's own faults that met nothing. A nemesis draws many, so it is no news if some of them miss.
 std::vector<FaultFinding> idle_faults(const RunResult& result);
-// "the fault 'cut' met nothing: it blocked no message"
-std::string idle_fault_text(const FaultFinding& fault);
-// To be appended to a verdict: "; the fault 'cut' met nothing". Empty if there is no idle fault.
+// The idle faults, those that were not due before the run ended, and a nemesis that has not struck.
+std::vector<UntestedFault> untested_faults(const Scenario& scenario, const RunResult& result, bool has_nemesis_struck);
+// To be appended to a verdict: "; the fault 'cut' was not tested". Empty if every fault was.
 std::string idle_faults_clause(std::span<const RunResult> results);
 
 }  // namespace orrery

@@ -13,6 +13,7 @@
 #include "services/metrics/link_metrics.h"
 #include "services/metrics/load_metrics.h"
 #include "services/metrics/operation_metrics.h"
+#include "text/percent.h"
 
 namespace orrery {
 
@@ -20,7 +21,7 @@ Metrics::Metrics(std::size_t node_count, const std::vector<MetricQuery>& queries
   for (const MetricQuery& query : queries) {
     const Measure* measure = &measure_for(query, node_count);
     const bool has_range = query.is_bounded && dynamic_cast<const RequestSampler*>(measure) != nullptr;
-    questions_.push_back({query.metric->name, query.statistic, measure, has_range});
+    questions_.push_back({query.metric->name, query.statistic, measure, has_range, query.metric->omits_failures});
   }
   if (std::ranges::any_of(questions_, &Question::has_range)) {
     open_requests_ = std::make_unique<OpenRequests>(node_count);
@@ -144,18 +145,26 @@ double Metrics::left_out(std::size_t query) const {
   return share >= kNoticeableShare && figure(query) ? share : 0;
 }
 
-std::optional<FigureRange> Metrics::range(std::size_t query) const {
+std::optional<FigureRange> Metrics::range(std::size_t query) const { return range(query, false); }
+
+std::optional<FigureRange> Metrics::range_with_failures(std::size_t query) const {
+  return range(query, questions_[query].omits_failures);
+}
+
+std::optional<FigureRange> Metrics::range(std::size_t query, bool counts_failures) const {
   const Question& question = questions_[query];
   if (!question.has_range) return std::nullopt;
   const std::vector<OpenRequest> open =
       static_cast<const OpenRequests&>(*open_requests_).during(question.measure->window());
-  const std::optional<FigureRange> range =
-      dynamic_cast<const RequestSampler&>(*question.measure).range(question.metric, question.statistic, open);
+  const auto& sampler = dynamic_cast<const RequestSampler&>(*question.measure);
+  const std::optional<FigureRange> range = counts_failures
+                                               ? sampler.range_with_failures(question.metric, question.statistic, open)
+                                               : sampler.range(question.metric, question.statistic, open);
   return range && range->low == range->high && range->low == figure(query) ? std::nullopt : range;
 }
 
 std::string left_out_text(double share) {
-  return share > 0 ? fmt::format("without the {:.0f}% that failed", std::min(99.0, 100 * share)) : "";
+  return share > 0 ? fmt::format("without the {} that failed", rounded_percent(share)) : "";
 }
 
 }  // namespace orrery

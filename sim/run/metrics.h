@@ -55,6 +55,8 @@ class Metrics final : public Sink {
   double left_out(std::size_t query) const;
   // What the figure could be with the unanswered requests. Nothing if they do not matter, or if it is not bounded.
   std::optional<FigureRange> range(std::size_t query) const;
+  // The same with each failed request as too slow, if the metric `omits_failures`. By default, a bound judges this.
+  std::optional<FigureRange> range_with_failures(std::size_t query) const;
   // The samples behind a query that has a statistic.
   Histogram histogram(std::size_t query) const {
     return questions_[query].measure->histogram(questions_[query].metric);
@@ -65,13 +67,14 @@ class Metrics final : public Sink {
     std::string_view metric;
     std::string statistic;
     const Measure* measure;
-    bool has_range;
+    bool has_range, omits_failures;
   };
   // The measures of the nodes that are in the same queries.
   struct Readers {
     std::vector<Measure*> all;
     FlatTable<std::vector<Measure*>> by_kind_and_name = {};  // filled on first use
   };
+  std::optional<FigureRange> range(std::size_t query, bool counts_failures) const;
   void group_readers(std::size_t node_count);
   const std::vector<Measure*>& readers_of(const Record& record);
   const std::vector<Measure*>& add_readers(Readers& readers, std::uint64_t key, const Record& record);

@@ -8,17 +8,14 @@
 #include <fmt/ranges.h>
 
 #include "core/check.h"
-#include "findings/incident.h"
 #include "findings/text.h"
 #include "kit/node_kind.h"
 #include "patterns/registry.h"
+#include "run/harm_watch.h"
 
 namespace orrery {
 
 namespace {
-
-// Unless a goal accepts more, a run is red if it misses an availability of 95%.
-constexpr double kOutageShare = 0.05;
 
 // The findings of one client overlap: a slow request can also be overdue, and an overdue one can be unanswered.
 struct ClientTally {
@@ -80,9 +77,8 @@ void add_clients(RunOutcome& outcome, const RunResult& result) {
   }
 }
 
-bool is_other_harm(const RunFinding& finding, const RunResult& result, const SystemGraph& system) {
+bool is_other_harm(const RunFinding& finding, const RunResult& result) {
   if (finding.counts_requests() || !is_in_outcome(finding)) return false;
-  if (cost_of(finding) == Cost::redelivered) return findings::repeats_own_effect(finding, system);
   // A lasting lack of a leader already says that the group cannot work.
   return finding.kind != Harm::unavailable || std::ranges::none_of(result.findings, [&](const RunFinding& one) {
            return one.kind == Harm::no_leader && one.is_ongoing && one.subject == finding.subject;
@@ -90,10 +86,10 @@ bool is_other_harm(const RunFinding& finding, const RunResult& result, const Sys
 }
 
 // The incidents of each harm form one part.
-void add_other_harms(RunOutcome& outcome, const RunResult& result, const SystemGraph& system) {
+void add_other_harms(RunOutcome& outcome, const RunResult& result) {
   std::vector<RunFinding> counted;
   std::ranges::copy_if(result.findings, std::back_inserter(counted),
-                       [&](const RunFinding& one) { return is_other_harm(one, result, system); });
+                       [&](const RunFinding& one) { return is_other_harm(one, result); });
   std::set<std::pair<std::string, std::string>> harms;
   std::set<std::string> behind;
   double violations = 0;
@@ -123,8 +119,8 @@ std::optional<Cost> cost_of(const RunFinding& finding) {
   switch (finding.kind) {
     case Harm::violation:
     case Harm::lost_data:
-    case Harm::wrong_data: return Cost::damaged;
-    case Harm::repeated_data: return finding.is_minor ? Cost::redelivered : Cost::damaged;
+    case Harm::wrong_data:
+    case Harm::repeated_data: return Cost::damaged;
     case Harm::failed_requests:
       return !finding.counts_requests() ? Cost::job_runs : finding.is_declined ? Cost::declined : Cost::failed;
     case Harm::overdue_requests:
@@ -145,7 +141,7 @@ bool is_in_outcome(const RunFinding& finding) {
   const std::optional<Cost> cost = cost_of(finding);
   if (!cost || !finding.is_minor) return cost.has_value();
   // These costs have no other finding that would stand in for a minor one.
-  return cost == Cost::degraded || cost == Cost::redelivered || cost == Cost::unavailable;
+  return cost == Cost::degraded || cost == Cost::unavailable;
 }
 
 double RunOutcome::level(Cost cost) const {
@@ -171,8 +167,7 @@ std::vector<Cost> RunOutcome::costs() const {
 RunOutcome run_outcome(const Scenario& scenario, const RunResult& result) {
   RunOutcome outcome{.length = result.end.since_start()};
   add_clients(outcome, result);
-  add_other_harms(outcome, result,
-                  system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values));
+  add_other_harms(outcome, result);
   for (const Group& group : scenario.groups) {
     if (group.kind->has_operations) continue;
     const std::int64_t workers = group.values.has("workers") ? group.values.integer("workers") : 1;
@@ -194,8 +189,7 @@ Light light_of(Cost cost, double level, double accepted) {
     case Cost::degraded:
     case Cost::declined: return accepted > 0 ? Light::green : Light::amber;
     case Cost::behind:
-    case Cost::unavailable:
-    case Cost::redelivered: break;
+    case Cost::unavailable: break;
   }
   return Light::amber;
 }

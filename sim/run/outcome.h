@@ -24,11 +24,10 @@ enum class Cost : std::uint8_t {
   unavailable,  // groups that cannot work when the run ends
   degraded,     // the highest share of fallbacks or stale reads that a client got
   declined,     // requests that the application refused
-  redelivered,  // messages that a consumer processed again, if that is all its effect
 };
 inline constexpr std::array kCosts{Cost::damaged,  Cost::failed,     Cost::job_runs,    Cost::late,
                                    Cost::behind,   Cost::leadership, Cost::unavailable, Cost::degraded,
-                                   Cost::declined, Cost::redelivered};
+                                   Cost::declined};
 
 constexpr bool counts_requests(Cost cost) {
   return cost == Cost::failed || cost == Cost::late || cost == Cost::declined;

@@ -26,8 +26,6 @@ constexpr std::array<CostWords, kCosts.size()> kCostWords{{
      "groups were unable to work"},
     {"degraded", "Degraded answers", "no answer was degraded", "of answers were degraded", "of answers were degraded"},
     {"declined", "Declined requests", "no request was declined", "request was declined", "requests were declined"},
-    {"redelivered", "Messages processed again", "no message was processed again", "message was processed again",
-     "messages were processed again"},
 }};
 
 const CostWords& words_of_cost(Cost cost) { return kCostWords.at(static_cast<std::size_t>(cost)); }

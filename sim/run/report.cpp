@@ -90,9 +90,10 @@ std::string invariants_text(const std::vector<InvariantFinding>& invariants, con
 
 std::string verdict_sentence(const RunResult& result) {
   switch (verdict_of(result)) {
-    case Verdict::held: return held_text({&result, 1});
-    case Verdict::failed: return "failed: an expectation or an invariant did not hold";
-    case Verdict::undecided: return "undecided: the run has too little evidence";
+    case Verdict::held:
+    case Verdict::unchecked: return held_text({&result, 1});
+    case Verdict::failed: return "failed: " + objection_of(result);
+    case Verdict::undecided: return "undecided: " + objection_of(result);
   }
   return "";
 }
@@ -115,7 +116,9 @@ std::string report_text(const RunResult& result, const Paint& paint, const Page&
   text += titled(paint, "Expectations", expectations_text(result.expectations, paint, page));
   text += titled(paint, "Invariants", invariants_text(result.invariants, paint, page));
   text += fmt::format("\n{}{}{}  {}\n", load_text(alone, page),
-                      data_text(alone, DataDetail::full, page) + unmodelled_text(alone, page), padded("Verdict", 11),
+                      data_text(alone, DataDetail::full, page) + unmodelled_text(alone, page) +
+                          accept_text(HarmNames(alone), paint),
+                      padded("Verdict", 11),
                       paint.verdict(verdict_of(result), hanging(verdict_sentence(result), 13, page)));
   std::string run = fmt::format("{}  (seed {}, {} records", result.fingerprint, result.seed, result.records);
   for (const auto& [path, value] : result.overrides) run += fmt::format(", {}={}", path, value);
@@ -156,8 +159,7 @@ std::string comparison_text(std::span<const RunResult> results, std::span<const 
   std::vector<std::string> verdicts{"verdict"};
   std::vector<std::string> fingerprints{"fingerprint"};
   for (const RunResult& result : results) {
-    const bool is_empty = verdict_of(result) == Verdict::held && expects_nothing(result);
-    verdicts.emplace_back(is_empty ? "nothing expected" : verdict_text(verdict_of(result)));
+    verdicts.emplace_back(verdict_text(verdict_of(result)));
     fingerprints.push_back(result.fingerprint.substr(0, 16));
   }
   rows.push_back(std::move(verdicts));

@@ -171,13 +171,6 @@ std::vector<Labelled> incidents_of(const DataReport& data, bool is_full) {
   return all;
 }
 
-// A store can also lack writes that another store acknowledged.
-std::int64_t lacked_by(const std::string& group, const DataReport& data) {
-  std::int64_t sum = 0;
-  for (const DataAccount& account : data.accounts) sum += account.lost_by(group);
-  return sum;
-}
-
 }  // namespace
 
 std::string data_text(std::span<const RunResult> results, DataDetail detail, const Page& page) {
@@ -235,60 +228,6 @@ TableRows data_rows(std::span<const RunResult> results) {
     }
   }
   return rows;
-}
-
-// It names the first group with each sort of damage.
-std::string loss_clause(std::span<const RunResult> results) {
-  constexpr int kLoss = -1, kSaga = 98, kRedelivery = 99, kDifference = 100;
-  std::map<int, std::string> parts;
-  for (const RunResult& result : results)
-    for (const DataAccount& account : result.data.accounts) {
-      const std::string variant = results.size() > 1 ? " in " + result.variant : "";
-      const std::string place = fmt::format("at {}{}", account.group, variant);
-      const auto add = [&](int sort, std::int64_t count, std::string_view noun, std::string_view what,
-                           std::string_view why) {
-        parts.emplace(sort, fmt::format("{} {}{} {} {}{}", count, noun, count == 1 ? "" : "s", what, place, why));
-      };
-      if (const auto own = std::ranges::find(account.losses, account.group, &DataIncident::place);
-          own != account.losses.end())
-        parts.emplace(kLoss, fmt::format("{} lost at {}{}{}", writes_text(lacked_by(account.loser(*own), result.data)),
-                                         account.loser(*own), variant,
-                                         own->is_expected ? ", as expected"
-                                         : own->is_chosen ? ", as at-most-once allows"
-                                                          : "; no expectation asks for nothing-lost"));
-      for (const DataAnomaly& one : account.anomalies) {
-        const int sort = static_cast<int>(one.anomaly);
-        if (one.anomaly == Anomaly::ignored)
-          add(sort, one.count, "write", "missing",
-              one.setting.empty() ? ", as on_failure or on_refusal: ignore allows" : ", because " + one.setting);
-        if (one.anomaly == Anomaly::held_up) add(sort, one.count, "background step", "held up", "");
-        if (const Damage* damage = find_damage(one.anomaly))
-          parts.emplace(sort, damage_text(account, *damage) + variant);
-        if (one.anomaly == Anomaly::set_aside) add(sort, one.count, "event", "set aside", "");
-        if (one.anomaly == Anomaly::not_isolated) add(sort, one.count, "saga", "overwritten by another's undo", "");
-        if (one.anomaly == Anomaly::repeated) add(sort, one.count, "write", "applied again", "");
-      }
-      if (account.role == "service" && account.duplicated > 0)
-        add(static_cast<int>(Anomaly::repeated), account.duplicated, "side effect", "repeated", "");
-      if (account.role == "consumer" && account.duplicated > 0)
-        add(kRedelivery, account.duplicated, "event", "processed again", "");
-      if (account.sagas_broken > 0) add(kSaga, account.sagas_broken, "saga", "left half done", "");
-      for (const DataAnomaly& one : account.differences)
-        add(kDifference, account.differing(), "key", "differing",
-            one.is_chosen || one.is_expected ? "" : "; no expectation asks for copies-agree");
-    }
-  // The ledger does not count these, such as the stale writes of a deposed leader.
-  for (const RunResult& result : results)
-    for (const RunFinding& finding : result.findings) {
-      if (finding.source != RunFinding::Source::metric || !is_of_data(finding.kind) || finding.is_minor) continue;
-      const std::string what = caption_text(*find_metric(finding.evidence), "", finding.subject, finding.amount == 1);
-      const std::string variant = results.size() > 1 ? " in " + result.variant : "";
-      parts.emplace(kDifference + static_cast<int>(finding.kind),
-                    fmt::format("{} {}{}", amount_text(finding), what, variant));
-    }
-  std::string text;
-  for (const auto& [sort, part] : parts) text += (text.empty() ? ", with " : "; ") + part;
-  return text;
 }
 
 }  // namespace orrery

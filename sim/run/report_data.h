@@ -22,7 +22,4 @@ std::string data_text(std::span<const RunResult> results, DataDetail detail, con
 // The counts of a few accounts, for variants_text().
 TableRows data_rows(std::span<const RunResult> results);
 
-// For a verdict that holds despite damage: ", with 14 writes lost at db, as expected". Otherwise empty.
-std::string loss_clause(std::span<const RunResult> results);
-
 }  // namespace orrery

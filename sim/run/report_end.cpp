@@ -55,14 +55,6 @@ std::string Judged::text(std::size_t variant_count) const {
   return text;
 }
 
-std::string breach_text(const InvariantFinding::Breach& breach) {
-  return fmt::format("at {}, {}", kTurnClock.text(breach.time), breach_sentence(breach));
-}
-
-std::string doubt_text(const InvariantFinding::Breach& doubt) {
-  return doubt.time == Instant::start() ? "not checked: " + doubt.text : "not checked " + breach_text(doubt);
-}
-
 // What was expected and what came of it: first what failed, then what is undecided, each in the order of the file.
 std::vector<Judged> judged(std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons) {
   constexpr int kLast = 1 << 30;
@@ -77,18 +69,11 @@ std::vector<Judged> judged(std::span<const RunResult> results, std::span<const E
     row->figures.push_back(figure);
     return row;
   };
-  for (const RunResult& result : results) {
-    for (const ExpectationFinding& found : result.expectations)
-      add(result.variant, found.line, found.finding.verdict, found.claim, found.finding.figure);
-    for (const InvariantFinding& invariant : result.invariants) {
-      if (invariant.breach_count > 0 && !invariant.breach_is_expected)
-        add(result.variant, kLast, Verdict::failed, invariant.name,
-            (invariant.breach_count > 1 ? "first " : "") + breach_text(invariant.breaches.front()))
-            ->is_detail = has_expectation_on(result, invariant);
-      else if (invariant.doubt_count > 0)
-        add(result.variant, kLast, Verdict::undecided, invariant.name, doubt_text(invariant.doubts.front()))->is_detail = has_expectation_on(result, invariant);
-    }
-  }
+  for (const RunResult& result : results)
+    for (const Check& check : checks_of(result))
+      if (const bool is_written = check.subject == Check::Subject::expectation; is_written || !passes(check.verdict))
+        add(result.variant, is_written ? check.line : kLast, check.verdict, check.name, check.figure)->is_detail =
+            check.is_detail;
   for (const ExpectationFinding& found : comparisons)
     rows.push_back({found.line,
                     found.finding.verdict,
@@ -114,14 +99,14 @@ std::string judged_text(const std::vector<Judged>& rows, std::size_t variant_cou
   if (rows.empty()) return {};
   std::size_t held_lines = 0;
   for (const Judged& row : rows)
-    if (row.verdict == Verdict::held) held_lines += line_count(judged_line(row, variant_count, paint, page));
-  if (held_lines > kHeldLines && rows.front().verdict == Verdict::held)
+    if (passes(row.verdict)) held_lines += line_count(judged_line(row, variant_count, paint, page));
+  if (held_lines > kHeldLines && passes(rows.front().verdict))
     return fmt::format("Expected     {} held; --metrics lists them\n", rows.size());
   std::string text = paint.bold("Expected") + "\n";
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const std::string line = judged_line(rows[i], variant_count, paint, page);
     const bool is_last = i + 1 == rows.size();
-    const bool all_held = rows[i].verdict == Verdict::held;
+    const bool all_held = passes(rows[i].verdict);
     if (line_count(text) + line_count(line) + (is_last ? 1 : 2) > lines_max || (all_held && held_lines > kHeldLines))
       return text + fmt::format("  {} more{}; --metrics lists them\n\n", rows.size() - i, all_held ? " that held" : "");
     text += line;
@@ -147,8 +132,8 @@ std::string warnings_text(std::span<const RunResult> results, const Paint& paint
 }
 
 Finding overall_finding(std::vector<Judged> rows, std::span<const RunResult> results) {
-  const Verdict verdict = rows.empty() ? Verdict::held : rows.front().verdict;
-  if (verdict == Verdict::held) return {verdict, held_text(results)};
+  const Verdict verdict = combined(verdict_of(results, {}), rows.empty() ? Verdict::unchecked : rows.front().verdict);
+  if (passes(verdict)) return {verdict, held_text(results)};
   std::erase_if(rows, [](const Judged& row) { return row.is_detail; });
   const auto count = std::ranges::count(rows, verdict, &Judged::verdict);
   return {verdict, fmt::format("{}: {} of {}", verdict_text(verdict), count, rows.size())};
@@ -162,7 +147,7 @@ std::string verdict_line(const std::vector<Judged>& rows, std::span<const RunRes
     return std::ranges::any_of(one.findings, is_notable);
   });
   const std::string words = hanging(text, 13, page);
-  return unmodelled_text(results, page) +
+  return unmodelled_text(results, page) + accept_text(HarmNames(results), paint) +
          fmt::format("{}  {}\n", padded("Verdict", 11), hides_harm ? words : paint.verdict(verdict, words));
 }
 
@@ -193,25 +178,19 @@ std::vector<std::string> finding_sentences(const RunFinding& finding, bool tells
   return sentences;
 }
 
-std::string claim_of_invariant(std::string_view name) {
-  Expectation expectation;
-  expectation.kind = ExpectationKind::invariants;
-  expectation.subject = name;
-  return claim_text(expectation);
-}
-
 }  // namespace
 
-bool has_expectation_on(const RunResult& result, const InvariantFinding& invariant) {
-  return std::ranges::any_of(result.expectations, [&](const ExpectationFinding& one) {
-    return one.finding.verdict != Verdict::held &&
-           (one.claim == claim_of_invariant("all") || one.claim == claim_of_invariant(invariant.name));
-  });
+// The line is never wrapped, so that it can be copied.
+std::string accept_text(const HarmNames& harms, const Paint& paint) {
+  const std::string line = harms.accept_line();
+  if (line.empty()) return {};
+  return fmt::format("{}  To tolerate this harm, put this line in the scenario:\n{:13}{}\n",
+                     paint.bold(padded("Harm", 11)), "", line);
 }
 
 bool expects_nothing(const RunResult& result) {
-  return result.compared.empty() && std::ranges::all_of(result.expectations, [&](const ExpectationFinding& one) {
-           return result.invariants.empty() && one.claim == claim_of_invariant("all");
+  return result.compared.empty() && std::ranges::all_of(result.expectations, [](const ExpectationFinding& one) {
+           return one.finding.verdict == Verdict::unchecked;
          });
 }
 
@@ -268,10 +247,6 @@ std::string unmodelled_text(std::span<const RunResult> results, const Page& page
   return text;
 }
 
-bool has_idle_nemesis(const RunResult& result) {
-  return !result.story.empty() && result.story.back().text == kIdleNemesis;
-}
-
 // The range of `lowest_` counts the unanswered requests of all clients and runs, since no success rate includes them.
 void LowestSuccess::add(const RunResult& result) {
   FigureRange all = lowest_.range.value_or(FigureRange());
@@ -305,16 +280,13 @@ std::string held_text(std::span<const RunResult> results) {
       for (const InvariantFinding& invariant : result.invariants)
         if (invariant.state() == InvariantFinding::State::held) held.insert(invariant.name);
     }
-    text = results.front().expectations.empty() ? "no expectations set"
-                                                : "nothing was checked: the system has no invariants";
+    text = !results.front().expectations.empty()           ? "nothing was checked: the system has no invariants"
+           : verdict_of(results, {}) == Verdict::unchecked ? "nothing was checked: no expectations set"
+                                                           : "no expectations set";
     text += success.clause();
     if (!held.empty()) text += fmt::format("; {} invariant{} held", held.size(), held.size() == 1 ? "" : "s");
   }
-  text += loss_clause(results);
-  text += idle_faults_clause(results);
-  if (const auto idle = std::ranges::find_if(results, has_idle_nemesis); idle != results.end())
-    text += fmt::format("; {}{}", kIdleNemesis, results.size() > 1 ? " in " + idle->variant : "");
-  return text;
+  return text + HarmNames(results).accepted_clause() + idle_faults_clause(results);
 }
 
 std::vector<Finding> findings_of(std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons) {
@@ -387,7 +359,7 @@ std::string short_end_text(std::span<const RunResult> results, std::span<const E
   std::string text = warnings_text(results, paint, page);
   const std::vector<Judged> rows = judged(results, comparisons);
   for (const Judged& row : rows)
-    if (row.verdict != Verdict::held) text += judged_line(row, results.size(), paint, page);
+    if (!passes(row.verdict)) text += judged_line(row, results.size(), paint, page);
   return text + data_text(results, DataDetail::incidents, page) + verdict_line(rows, results, paint, page) +
          fingerprint_line(results, page);
 }

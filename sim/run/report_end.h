@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "run/checks.h"
 #include "run/outline.h"
 #include "run/result.h"
 #include "run/terminal.h"
@@ -16,14 +17,8 @@ namespace orrery {
 // Figures and expectations are left out to keep a result within this length. Findings come on top.
 inline constexpr std::size_t kEndLines = 30;
 
-// The text of a warning at the end of RunResult::story.
-inline constexpr std::string_view kIdleNemesis = "the nemesis injected no fault";
-bool has_idle_nemesis(const RunResult& result);
-
 // Also true if it expects only that all invariants hold, and the system has none.
 bool expects_nothing(const RunResult& result);
-// Whether an expectation has the outcome of this invariant, which then does not count as a further check.
-bool has_expectation_on(const RunResult& result, const InvariantFinding& invariant);
 
 // The first few notable findings, or else all, after an empty line. Empty if there is none.
 std::string findings_block(std::span<const RunResult> results, bool lists_all, const Paint& paint, const Page& page);
@@ -42,6 +37,9 @@ class LowestSuccess {
 
 // The verdict of runs in which nothing failed or stayed undecided: "all held", or what was not tested.
 std::string held_text(std::span<const RunResult> results);
+
+// The lines that tell how to accept the harms that have failed some runs; empty if there are none.
+std::string accept_text(const HarmNames& harms, const Paint& paint);
 
 // Of one run, or of variants that were run together; `comparisons` is what was expected between them. Begins with an
 // empty line and ends with a newline.

@@ -10,6 +10,7 @@
 #include "patterns/registry.h"
 #include "run/data_json.h"
 #include "run/finding_pipeline.h"
+#include "run/harm_json.h"
 #include "run/idle_faults.h"
 #include "run/tone_text.h"
 
@@ -30,19 +31,21 @@ std::optional<double> figure_from(const Json& json) {
   return std::nullopt;
 }
 
-Json with_range(Json json, const std::optional<FigureRange>& range) {
-  if (range)
-    json["unanswered"] = {{"count", range->unanswered}, {"low", range->low}, {"high", figure_json(range->high)}};
+Json with_range(Json json, const std::optional<FigureRange>& range, const char* key = "unanswered") {
+  if (!range) return json;
+  json[key] = {{"count", range->unanswered}, {"low", figure_json(range->low)}, {"high", figure_json(range->high)}};
+  if (range->failed > 0) json[key]["failed"] = range->failed;
   return json;
 }
 
-std::optional<FigureRange> range_from(const Json& json) {
-  if (!json.contains("unanswered")) return std::nullopt;
-  const Json& range = json.at("unanswered");
-  const double high =
-      range.at("high").is_null() ? std::numeric_limits<double>::infinity() : range.at("high").get<double>();
-  if (range.at("low").get<double>() > high) throw std::invalid_argument("a range ends before it begins");
-  return FigureRange{range.at("low"), high, range.at("count")};
+std::optional<FigureRange> range_from(const Json& json, const char* key = "unanswered") {
+  if (!json.contains(key)) return std::nullopt;
+  const Json& range = json.at(key);
+  const auto end = [&](const char* which) {
+    return range.at(which).is_null() ? std::numeric_limits<double>::infinity() : range.at(which).get<double>();
+  };
+  if (end("low") > end("high")) throw std::invalid_argument("a range ends before it begins");
+  return FigureRange{end("low"), end("high"), range.at("count"), range.value("failed", std::int64_t{0})};
 }
 
 Json metric_json(const MetricFinding& metric) {
@@ -56,7 +59,7 @@ Json metric_json(const MetricFinding& metric) {
   json["text"] = figure_text(declared->unit, metric.figure);
   if (metric.left_out > 0) json["left_out"] = metric.left_out;
   for (const auto& [low, high, count] : metric.buckets) json["buckets"].push_back({low, high, count});
-  return with_range(std::move(json), metric.range);
+  return with_range(with_range(std::move(json), metric.range), metric.range_with_failures, "with_failures");
 }
 
 Json load_json(const LoadFinding& load) {
@@ -80,6 +83,7 @@ MetricFinding metric_from(const Json& json) {
   if (find_metric(metric.name) == nullptr) throw std::invalid_argument("unknown metric '" + metric.name + "'");
   metric.figure = figure_from(json);
   metric.range = range_from(json);
+  metric.range_with_failures = range_from(json, "with_failures");
   metric.left_out = json.value("left_out", 0.0);
   for (const Json& bucket : json.value("buckets", Json::array()))
     metric.buckets.push_back({bucket.at(0), bucket.at(1), bucket.at(2)});
@@ -87,7 +91,7 @@ MetricFinding metric_from(const Json& json) {
 }
 
 Verdict verdict_from(const std::string& text) {
-  for (const Verdict verdict : {Verdict::held, Verdict::failed, Verdict::undecided})
+  for (const Verdict verdict : {Verdict::held, Verdict::failed, Verdict::undecided, Verdict::unchecked})
     if (text == verdict_text(verdict)) return verdict;
   throw std::invalid_argument("unknown verdict '" + text + "'");
 }
@@ -240,7 +244,8 @@ Json invariant_json(const InvariantFinding& invariant) {
               {"first_doubts", breaches_json(invariant.doubts)},
               {"violation_expected", invariant.breach_is_expected},
               {"state", invariant.state_text()},
-              {"not_promised_because", invariant.unpromised}};
+              {"not_promised_because", invariant.unpromised},
+              {"restates_harm", invariant.restates_harm}};
 }
 
 InvariantFinding invariant_from(const Json& json) {
@@ -252,7 +257,9 @@ InvariantFinding invariant_from(const Json& json) {
           breaches_from(json.at("first_doubts")),
           json.at("doubts"),
           json.at("violation_expected"),
-          json.value("not_promised_because", "")};
+          json.value("not_promised_because", ""),
+          false,
+          json.value("restates_harm", false)};
 }
 
 Json line_json(const StoryLine& line) {
@@ -328,20 +335,6 @@ ProgramFailure failure_from(const Json& json) {
 
 }  // namespace
 
-Verdict verdict_of(const RunResult& result) {
-  const auto any = [&](Verdict verdict) {
-    return std::any_of(result.expectations.begin(), result.expectations.end(),
-                       [&](const ExpectationFinding& found) { return found.finding.verdict == verdict; });
-  };
-  const bool violated = std::any_of(
-      result.invariants.begin(), result.invariants.end(),
-      [](const InvariantFinding& invariant) { return invariant.breach_count > 0 && !invariant.breach_is_expected; });
-  if (violated || any(Verdict::failed)) return Verdict::failed;
-  const bool doubtful = std::any_of(result.invariants.begin(), result.invariants.end(),
-                                    [](const InvariantFinding& invariant) { return invariant.doubt_count > 0; });
-  return doubtful || any(Verdict::undecided) ? Verdict::undecided : Verdict::held;
-}
-
 Json to_json(const ExpectationFinding& found) {
   Json json{{"claim", found.claim},
             {"line", found.line},
@@ -376,6 +369,7 @@ Json to_json(const RunResult& result) {
       {"data", data_json(result.data)},
       {"load", load_json(result.load)},
       {"story", list_json(result.story, line_json)}};
+  add_harms_json(result, json);
   if (!result.measures.empty()) json["measures"] = list_json(result.measures, measure_json);
   if (!result.faults.empty()) json["faults"] = list_json(result.faults, fault_json);
   if (result.warm_up > Duration()) json["warm_up_ns"] = result.warm_up.nanoseconds();
@@ -418,6 +412,7 @@ tl::expected<RunResult, std::string> result_from_json(const Json& json) {
     if (json.contains("program_failure")) result.program_failure = failure_from(json.at("program_failure"));
     result.findings = json.contains("findings") ? list_from<RunFinding>(json.at("findings"), run_finding_from)
                                                 : verdict_findings(result);
+    read_harms_json(json, result);
     return result;
   } catch (const std::exception& wrong) {
     return tl::unexpected(std::string(wrong.what()));

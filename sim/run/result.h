@@ -26,6 +26,7 @@ struct MetricFinding {
   double left_out = 0;           // as Metrics::left_out
   std::vector<HistogramBucket> buckets = {};  // only if Outline::histograms asks for them
   std::optional<FigureRange> range = {};      // only if Outline::bounded asks for it
+  std::optional<FigureRange> range_with_failures = {};  // likewise, and only if the metric `omits_failures`
 };
 
 // The result of a RunMeasure. Values are in the base unit, and infinite for "never".
@@ -78,6 +79,31 @@ struct FaultFinding {
   bool is_drawn = false;  // by the nemesis
 };
 
+// A fault or a nemesis that never struck, or that met nothing. The run says nothing about surviving it.
+struct UntestedFault {
+  std::string id;
+  std::string text;  // "it met nothing, because it blocked no message"
+  bool is_optional = false;
+};
+
+// Damage, or an outage that makes the run red. Violations are in RunResult::invariants instead.
+struct RunHarm {
+  enum class Status : std::uint8_t {
+    unaccepted,
+    accepted,  // by `accept`, or by an expectation that held
+    bounded,   // a bound on it did not hold, and so decides the verdict
+  };
+  HarmName name;
+  std::string metric;  // that counts it
+  double amount = 0;   // in its base unit
+  std::string text;    // "db lost 44 writes"
+  Status status = Status::unaccepted;
+  // The first case, if it is known.
+  std::string example = {};
+  Instant time = {};
+  RecordId record = {};
+};
+
 struct RunResult {
   std::string scenario;  // "leader-election/leader-crash"
   std::string title;
@@ -111,12 +137,17 @@ struct RunResult {
   Duration warm_up = {};
   std::vector<MeasureFinding> measures = {};  // of Scenario::measures
   std::vector<FaultFinding> faults = {};      // those that were due before the run ended
+  // These are the same at every RunDetail.
+  std::vector<UntestedFault> untested = {};
+  std::vector<RunHarm> harms = {};
+  std::vector<HarmName> accepted = {};  // as Scenario::accepted
+  bool is_stage = false;                // as Scenario::is_stage
 };
 
 // Lines of the story that a result keeps.
 inline constexpr std::size_t kStoryLimit = 200;
 
-// failed if an invariant was violated or an expectation failed; else undecided if one could not be decided; else held.
+// The only judge of a run. It combines the checks of run/checks.h.
 Verdict verdict_of(const RunResult& result);
 
 // Keys in a fixed order; times in nanoseconds, figures in their base units.

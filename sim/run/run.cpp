@@ -22,13 +22,14 @@
 #include "run/expectations.h"
 #include "run/finding_pipeline.h"
 #include "run/fingerprint.h"
+#include "run/harm_watch.h"
+#include "run/idle_faults.h"
 #include "run/invariants.h"
 #include "run/measure_queries.h"
 #include "run/metrics.h"
 #include "run/monitor.h"
 #include "run/phases.h"
 #include "run/programs.h"
-#include "run/report_end.h"
 #include "run/story.h"
 #include "run/summary_queries.h"
 #include "run/unmodelled_watch.h"
@@ -261,18 +262,26 @@ std::vector<SummaryQuery> summary_at(RunDetail detail, const Scenario& scenario)
   return queries;
 }
 
+Instant first_strike(const FaultPlan& plan) {
+  Instant first = Instant::max();
+  for (std::size_t i = 0; i < plan.faults.size(); ++i) first = std::min(first, plan.times.of(i).strike);
+  return first;
+}
+
 // The sinks that judge a run, and what they found.
 class Judgement {
  public:
-  Judgement(const Scenario& scenario, const FaultTimes& times, const Outline* outline, RunDetail detail)
+  Judgement(const Scenario& scenario, const FaultPlan& plan, const Outline* outline, RunDetail detail)
       : scenario_(scenario),
         detail_(detail),
-        expectations_(scenario, [&](const InstantExpression& expression) { return times.resolve(expression); }),
-        measures_(scenario, times),
+        expectations_(scenario, [&](const InstantExpression& expression) { return plan.times.resolve(expression); }),
+        harms_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values),
+               expectations_.queries(), first_strike(plan)),
+        measures_(scenario, plan.times),
         invariants_(scenario),
         summary_(summary_at(detail, scenario)),
-        phases_(scenario, detail == RunDetail::all ? phases_of(scenario, times) : std::vector<Phase>()),
-        outline_(scenario, outline != nullptr && detail != RunDetail::verdict ? *outline : Outline(), times),
+        phases_(scenario, detail == RunDetail::all ? phases_of(scenario, plan.times) : std::vector<Phase>()),
+        outline_(scenario, outline != nullptr && detail != RunDetail::verdict ? *outline : Outline(), plan.times),
         findings_(detail != RunDetail::verdict ? std::make_unique<FindingPipeline>(scenario, detail) : nullptr),
         metrics_(scenario.placements.size(), all_queries()),
         story_(Weight::story, [this](const StoryLine& line) { keep(line); }) {
@@ -295,12 +304,16 @@ class Judgement {
 
   const Invariants& invariants() const { return invariants_; }
 
-  void report(RunResult& result) {
+  void report(RunResult& result, const std::map<NodeId, std::int64_t>& declined) {
     metrics_.read(result.data);
-    add_findings(scenario_, invariants_, expectations_.allowed(metrics_, 0), false, result);
+    const std::vector<MetricBound> bounds = expectations_.bounds(metrics_, 0);
+    const std::size_t of_harms = expectations_.queries().size() + measures_.queries().size();
+    const HarmWatch::Answers answers{metrics_, of_harms, bounds};
+    result.harms = harms_.harms(answers, declined, result.end.since_start());
+    add_findings(scenario_, invariants_, harms_.allowing_bounds(answers), result);
     result.expectations = expectations_.findings(metrics_, 0, result.invariants);
     result.compared = expectations_.compared(metrics_, 0);
-    const std::size_t of_summary = expectations_.queries().size() + measures_.queries().size();
+    const std::size_t of_summary = of_harms + harms_.queries().size();
     result.metrics = summary_findings(summary_, metrics_, of_summary);
     for (const DataAccount& account : result.data.accounts) {
       const auto count = [&](std::string_view metric) { return result.data.count(metric, {account.group}); };
@@ -336,6 +349,7 @@ class Judgement {
   std::vector<MetricQuery> all_queries() const {
     std::vector<MetricQuery> queries = expectations_.queries();
     queries.insert(queries.end(), measures_.queries().begin(), measures_.queries().end());
+    queries.insert(queries.end(), harms_.queries().begin(), harms_.queries().end());
     for (const SummaryQuery& asked : summary_) queries.push_back(asked.query);
     queries.insert(queries.end(), phases_.queries().begin(), phases_.queries().end());
     queries.insert(queries.end(), outline_.queries().begin(), outline_.queries().end());
@@ -348,6 +362,7 @@ class Judgement {
   const Scenario& scenario_;
   const RunDetail detail_;
   Expectations expectations_;
+  HarmWatch harms_;
   MeasureQueries measures_;
   Invariants invariants_;
   std::vector<SummaryQuery> summary_;
@@ -417,7 +432,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   if (!monitor.is_empty()) world.add_sink(monitor);
   std::unique_ptr<Judgement> judgement;
   if (request.measures) {
-    judgement = std::make_unique<Judgement>(scenario, plan->times, request.outline, request.detail);
+    judgement = std::make_unique<Judgement>(scenario, *plan, request.outline, request.detail);
     judgement->attach(world, request);
     for (Sink* sink : request.sinks)
       if (auto* reader = dynamic_cast<InvariantReader*>(sink)) reader->read(judgement->invariants());
@@ -466,9 +481,8 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
       result.faults.push_back(
           {plan->faults[i].id, std::string(plan->faults[i].verb->name.text()), *met, i >= scenario.faults.size()});
   if (ledger) result.data = ledger->report();
-  if (judgement) judgement->report(result);
-  if (scenario.nemesis && !nemesis.has_struck() && result.end >= result.planned_end)
-    result.story.push_back({.time = result.end, .who = "fault", .text = std::string(kIdleNemesis), .is_warning = true});
+  result.untested = untested_faults(scenario, result, nemesis.has_struck());
+  if (judgement && ledger) judgement->report(result, ledger->declined());
   programs.report(result, request.replays_programs);
   if (judgement && ledger) judgement->report_findings(result, ledger->loss_times());
   return result;

@@ -81,6 +81,7 @@ std::string Paint::verdict(Verdict verdict, std::string_view text) const {
     case Verdict::held: return with("38;5;36", text);
     case Verdict::failed: return with(codes_of(Tone::failing), text);
     case Verdict::undecided: return with(codes_of(Tone::undecided), text);
+    case Verdict::unchecked: break;
   }
   return std::string(text);
 }

@@ -1,4 +1,4 @@
-// How an expectation came out.
+// How a check or a whole run came out.
 #pragma once
 
 #include <cstdint>
@@ -11,13 +11,28 @@
 
 namespace orrery {
 
-enum class Verdict : std::uint8_t { held, failed, undecided };
+enum class Verdict : std::uint8_t {
+  held,
+  failed,
+  undecided,
+  unchecked,  // there was nothing to check
+};
+
+// Whether the exit code is 0.
+constexpr bool passes(Verdict verdict) { return verdict == Verdict::held || verdict == Verdict::unchecked; }
+
+// Of two checks together: failed, or else undecided, or else held, or else unchecked.
+constexpr Verdict combined(Verdict a, Verdict b) {
+  constexpr int kPrecedence[] = {1, 3, 2, 0};
+  return kPrecedence[static_cast<int>(a)] >= kPrecedence[static_cast<int>(b)] ? a : b;
+}
 
 constexpr std::string_view verdict_text(Verdict verdict) {
   switch (verdict) {
     case Verdict::held: return "held";
     case Verdict::failed: return "failed";
     case Verdict::undecided: return "undecided";
+    case Verdict::unchecked: return "unchecked";
   }
   return "?";
 }
@@ -33,7 +48,7 @@ struct JudgedValue {
   MetricUnit unit = MetricUnit::count;
   std::optional<double> value = {};  // infinite for "never"; nothing if nothing was measured
   std::optional<double> at_least = {}, at_most = {};
-  std::optional<FigureRange> range = {};  // only if unanswered requests change the verdict
+  std::optional<FigureRange> range = {};  // only if unanswered or failed requests change the verdict
   double left_out = 0;                    // as Metrics::left_out
   std::optional<Operands> operands = {};
 };

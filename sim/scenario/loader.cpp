@@ -104,7 +104,8 @@ class Loader {
       apply_variant(load, root, variant);
       resolve_aliases(load, root);
       text += variant.variant.id + "\n";
-      for (const std::string_view key : {"run_for", "warm_up", "network", "call_defaults", "system", "faults", "nemesis", "expect"})
+      for (const std::string_view key :
+           {"run_for", "warm_up", "network", "call_defaults", "system", "faults", "nemesis", "expect", "accept"})
         if (const YamlEntry* entry = root.find(key)) text += fmt::format("{}: {}\n", key, flow_text(entry->value));
     }
     return text;

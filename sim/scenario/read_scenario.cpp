@@ -13,6 +13,7 @@
 #include "scenario/checks/invariant_names.h"
 #include "scenario/checks/totals.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/expectations/read_accepted.h"
 #include "scenario/expectations/read_expectations.h"
 #include "scenario/expectations/read_sentence.h"
 #include "scenario/faults/fault_plan.h"
@@ -134,6 +135,8 @@ Scenario read_scenario(LoadContext& load, const YamlNode& root, const std::strin
   }
   out.knobs = read_knobs(load, fields, root);
   out.expectations = read_expectations(load, fields, expected_of);
+  out.accepted = read_accepted(load, fields, expected_of);
+  out.is_stage = fields.value<bool>("stage").value_or(false);
   out.result = read_result(load, fields, expected_of);
   out.show = read_show(load, fields, out.groups);
   out.show.claim = read_shown_claim(load, fields, expected_of);

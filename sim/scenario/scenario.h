@@ -15,6 +15,7 @@
 #include "input/recognised_input.h"
 #include "kit/metric.h"
 #include "kit/node_kind.h"
+#include "scenario/accepted_harm.h"
 #include "scenario/diagnostics.h"
 
 namespace orrery {
@@ -55,6 +56,9 @@ enum class ExpectationKind : std::uint8_t { invariants, metric, event, state };
 // What an invariant `is` where a scenario is to show that it breaks.
 inline constexpr std::string_view kViolated = "violated";
 
+// What a bound is `for` if it leaves out the failed requests.
+inline constexpr std::string_view kSuccesses = "successes";
+
 struct Expectation {
   ExpectationKind kind = ExpectationKind::invariants;
   std::string text;     // as written, on one line, for reports
@@ -75,6 +79,7 @@ struct Expectation {
   std::optional<Place> unchecked_link = {};  // where `of` names a link of a platform file, which only a run can check
   Duration warm_up = {};                     // the scenario's, if this figure excludes it
   std::optional<bool> goal = {};             // if the file says it; see run/goals.h
+  bool is_for_successes = false;             // otherwise a bound on a latency counts a failed request as too slow
 };
 
 // What came of a run in a sentence with figures: texts[0] figures[0] texts[1] ... texts[n].
@@ -158,6 +163,8 @@ struct Scenario {
   std::vector<RecognisedInput> inputs;  // its files of arrivals and samples
   Diagnostics warnings;  // what is allowed but hardly meant, such as a fault after the end of the run
   std::vector<RunMeasure> measures = {};  // added by the command, never by the file
+  std::vector<HarmName> accepted = {};
+  bool is_stage = false;  // it accepts every outage, and a fault that strikes may meet nothing
 };
 
 }  // namespace orrery

@@ -9,8 +9,8 @@
 namespace orrery::cli {
 
 enum class ExitCode : std::uint8_t {
-  held = 0,       // all held
-  failed = 1,     // an expectation or an invariant failed
+  held = 0,       // nothing failed or stayed undecided
+  failed = 1,     // an expectation or an invariant failed, or there was a harm that is not accepted
   bad_input = 2,  // bad input or usage, or no room for what was asked
   bug = 3,        // a bug in Orrery
   undecided = 4,  // the run does not tell
@@ -18,7 +18,8 @@ enum class ExitCode : std::uint8_t {
 
 constexpr ExitCode exit_code(Verdict verdict) {
   switch (verdict) {
-    case Verdict::held: return ExitCode::held;
+    case Verdict::held:
+    case Verdict::unchecked: return ExitCode::held;
     case Verdict::failed: return ExitCode::failed;
     case Verdict::undecided: return ExitCode::undecided;
   }

@@ -33,12 +33,6 @@ tl::expected<void, std::string> check_replaceable(const std::string& path, ExitC
 
 }  // namespace
 
-std::vector<GateCheck> damage_checks(const HarmTally& harms, std::size_t parts_named) {
-  const std::string damage = harms.damage_text(parts_named);
-  if (damage.empty()) return {};
-  return {{output::kDamageCase, ExitCode::held, fmt::format("damaged{}: {}", harms.damage_clause(), damage), true}};
-}
-
 ExitCode worst_code(const std::vector<CheckSuite>& suites) {
   ExitCode code = ExitCode::held;
   for (const CheckSuite& suite : suites)
@@ -46,7 +40,8 @@ ExitCode worst_code(const std::vector<CheckSuite>& suites) {
   return code;
 }
 
-std::string_view outcome_word(ExitCode code) {
+std::string_view outcome_word(ExitCode code, bool is_unchecked) {
+  if (code == ExitCode::held && is_unchecked) return verdict_text(Verdict::unchecked);
   constexpr std::string_view kWords[] = {"held", "failed", "error", "crashed", "undecided"};
   return kWords[static_cast<std::size_t>(code)];
 }

@@ -28,12 +28,9 @@ struct CheckSuite {
   std::vector<GateCheck> checks = {};
 };
 
-// Damage fails a command only through an expectation or a target, so this check is skipped. Nothing without damage.
-std::vector<GateCheck> damage_checks(const HarmTally& harms, std::size_t parts_named = SIZE_MAX);
-
 ExitCode worst_code(const std::vector<CheckSuite>& suites);
-// "held", "failed", "undecided", "error" or "crashed".
-std::string_view outcome_word(ExitCode code);
+// "held", "failed", "undecided", "error" or "crashed". Runs that pass without a check are "unchecked".
+std::string_view outcome_word(ExitCode code, bool is_unchecked = false);
 
 // Does nothing if `path` is empty. If the file cannot be written, it prints the reason and returns bad_input.
 // After a deferred signal, the report begins with an error that says so.

@@ -21,7 +21,7 @@ struct PlannedFile {
   std::string name;
   tl::expected<RunPlan, std::string> plan;
   std::vector<CheckSuite> suites = {};
-  bool has_damage = false;
+  bool has_damage = false, is_unchecked = false;
 };
 
 tl::expected<RunPlan, std::string> plan_file(RunOptions options, const std::string& name) {
@@ -85,6 +85,7 @@ bool run_valid_files(const RunOptions& options, std::vector<PlannedFile>& files,
   const auto report = [&](Entry& entry) {
     entry.file->suites = entry.runs.suites();
     entry.file->has_damage = entry.runs.has_damage();
+    entry.file->is_unchecked = entry.runs.is_unchecked();
     if (!options.json) print(entry.runs.text(paint));
     std::fflush(stdout);
   };
@@ -106,22 +107,23 @@ bool run_valid_files(const RunOptions& options, std::vector<PlannedFile>& files,
 
 void print_files_summary(const RunOptions& options, const std::vector<PlannedFile>& files) {
   nlohmann::ordered_json json;
-  std::map<ExitCode, std::size_t> counts;
+  std::map<std::pair<ExitCode, bool>, std::size_t> counts;
   ExitCode worst = ExitCode::held;
   for (const PlannedFile& file : files) {
     const ExitCode code = worst_code(file.suites);
-    ++counts[code];
+    const bool is_unchecked = code == ExitCode::held && file.is_unchecked;
+    ++counts[{code, is_unchecked}];
     worst = worse(worst, code);
     json["files"].push_back(
-        {{"file", file.name}, {"outcome", outcome_word(code)}, {"exit_code", static_cast<int>(code)}});
+        {{"file", file.name}, {"outcome", outcome_word(code, is_unchecked)}, {"exit_code", static_cast<int>(code)}});
     if (file.has_damage) json["files"].back()["damaged"] = true;
   }
   json["exit_code"] = static_cast<int>(worst);
   if (options.json) return print_line(json);
   std::string text;
-  for (const auto& [code, count] : counts)
+  for (const auto& [outcome, count] : counts)
     text += fmt::format("{} {} {}", text.empty() ? "" : ",", count,
-                        code == ExitCode::bad_input ? "with an error" : outcome_word(code));
+                        outcome.first == ExitCode::bad_input ? "with an error" : outcome_word(outcome.first, outcome.second));
   if (const auto damaged = std::ranges::count(files, true, &PlannedFile::has_damage))
     text += fmt::format("; {} with damaged data", damaged);
   print(fmt::format("{}{} scenarios:{}\n", options.quiet ? "" : "\n", files.size(), text));

@@ -9,17 +9,16 @@
 #include "input/input_report.h"
 #include "run/badge.h"
 #include "run/comparisons.h"
-#include "run/idle_faults.h"
 #include "run/report_end.h"
 #include "text/safe_text.h"
 
 namespace orrery::cli {
 
-std::string outcome_line(ExitCode code, const std::string& file, const Paint& paint) {
-  const Verdict color = code == ExitCode::held        ? Verdict::held
+std::string outcome_line(ExitCode code, const std::string& file, const Paint& paint, bool is_unchecked) {
+  const Verdict color = code == ExitCode::held        ? (is_unchecked ? Verdict::unchecked : Verdict::held)
                         : code == ExitCode::undecided ? Verdict::undecided
                                                       : Verdict::failed;
-  return fmt::format("{}  {}", paint.verdict(color, padded(outcome_word(code), 9)), single_line(file));
+  return fmt::format("{}  {}", paint.verdict(color, padded(outcome_word(code, is_unchecked), 9)), single_line(file));
 }
 
 FileRuns::FileRuns(const RunPlan& plan)
@@ -52,6 +51,8 @@ void FileRuns::take(std::size_t number, const tl::expected<RunResult, RunError>&
   if (result) {
     if (plan_.options.json && !plan_.options.seeds.empty()) print_line(judged_json(plan_.scenarios[variant], *result));
     keep_warnings(*result);
+    names_.add(*result);
+    has_damage_ = has_damage_ || orrery::has_damage(*result);
     harms_.add(variants > 1 ? result->variant : "", *result);
     of_seed_.push_back(*result);
   } else if (plan_.options.json) {
@@ -77,10 +78,11 @@ void FileRuns::keep_warnings(const RunResult& result) {
   if (expects_nothing(result))
     warnings_.insert(result.variant.empty() ? "no expectations set" : "no expectations set for " + result.variant);
   warnings_.insert(result.unmodelled.begin(), result.unmodelled.end());
-  for (const FaultFinding& fault : idle_faults(result)) warnings_.insert(idle_fault_text(fault));
+  for (const Check& check : checks_of(result))
+    if (check.subject == Check::Subject::fault && passes(check.verdict)) warnings_.insert(check.name + ": " + check.figure);
   for (const ProgramUse& program : result.programs) warnings_.insert(program.warnings.begin(), program.warnings.end());
   for (const StoryLine& line : result.story)
-    if (line.is_warning) warnings_.emplace(line.text == kIdleNemesis ? kIdleNemesis : kIdleCommand);
+    if (line.is_warning) warnings_.emplace(kIdleCommand);
 }
 
 std::string FileRuns::problems_text(const std::vector<CheckSuite>& suites) const {
@@ -98,6 +100,7 @@ std::string FileRuns::problems_text(const std::vector<CheckSuite>& suites) const
     }
   }
   if (problems > kShown) text += fmt::format("  and {} more\n", problems - kShown);
+  if (const std::string line = names_.accept_line(); !line.empty()) text += fmt::format("  to tolerate it: {}\n", line);
   return text + replay;
 }
 
@@ -113,10 +116,10 @@ std::string FileRuns::text(const Paint& paint) const {
   if (plan_.options.quiet && below.empty() && !is_partial) return {};
   const ExitCode code = worse(worst_code(all), is_partial ? ExitCode::undecided : ExitCode::held);
   const std::string runs = (is_partial ? fmt::format("{} of ", done_) : "") + counted_noun(count(), "run");
-  // As in a single run, damage is never green.
-  const Paint tone = code == ExitCode::held && has_damage() ? Paint() : paint;
-  return fmt::format("{}  {}\n{}", outcome_line(code, plan_.options.scenario, tone),
-                     tone.faint("(" + runs + harms_.damage_clause() + ")"), below);
+  // As in a single run, harm is never green.
+  const Paint tone = code == ExitCode::held && !names_.accepted_clause().empty() ? Paint() : paint;
+  return fmt::format("{}  {}\n{}", outcome_line(code, plan_.options.scenario, tone, is_unchecked()),
+                     tone.faint("(" + runs + names_.accepted_clause() + ")"), below);
 }
 
 }  // namespace orrery::cli

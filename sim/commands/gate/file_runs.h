@@ -24,7 +24,8 @@ class FileRuns {
   void take(std::size_t number, const tl::expected<RunResult, RunError>& result);
 
   std::vector<CheckSuite> suites() const { return checks_.suites(); }
-  bool has_damage() const { return !harms_.damage_clause().empty(); }
+  bool has_damage() const { return has_damage_; }
+  bool is_unchecked() const { return checks_.is_unchecked(); }
   // The file's outcome so far, the first checks that did not hold, the harms, the warnings and the measures.
   std::string text(const Paint& paint) const;
 
@@ -40,10 +41,12 @@ class FileRuns {
   std::vector<RunResult> of_seed_;  // the completed variants of the current seed
   std::set<std::string> warnings_;
   HarmTally harms_;
+  HarmNames names_;
+  bool has_damage_ = false;
   std::size_t done_ = 0;
 };
 
 // "failed     checkout.yaml", without a newline.
-std::string outcome_line(ExitCode code, const std::string& file, const Paint& paint);
+std::string outcome_line(ExitCode code, const std::string& file, const Paint& paint, bool is_unchecked = false);
 
 }  // namespace orrery::cli

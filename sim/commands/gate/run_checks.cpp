@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "input/input_report.h"
-#include "run/idle_faults.h"
 
 namespace orrery::cli {
 
@@ -17,26 +16,24 @@ GateCheck completion_check(const tl::expected<RunResult, RunError>& result) {
   return {kCompletionCheck, ExitCode::held, "fingerprint " + result->fingerprint};
 }
 
-GateCheck invariant_check(const InvariantFinding& invariant) {
-  const auto first = [&](std::string_view word, const std::vector<InvariantFinding::Breach>& list) {
-    if (list.empty()) return std::string(word);
-    return fmt::format("{} at {}: {}", word, to_text(list.front().time), breach_sentence(list.front()));
-  };
-  if (invariant.breach_count > 0 && !invariant.breach_is_expected)
-    return {invariant.name, ExitCode::failed, first("violated", invariant.breaches)};
-  if (invariant.doubt_count > 0) return {invariant.name, ExitCode::undecided, first("not checked", invariant.doubts)};
-  if (invariant.state() == InvariantFinding::State::held)
-    return {invariant.name, ExitCode::held, checks_text(invariant)};
-  return {invariant.name, ExitCode::held,
-          invariant.breach_count > 0 ? "violated, as expected" : std::string(invariant.state_text()), true};
+// A check that cannot fail the run is skipped: it was not exercised, or its harm is accepted.
+GateCheck gate_check(const Check& check, const RunResult& result) {
+  GateCheck gate{check.name, exit_code(check.verdict), check.figure, check.verdict == Verdict::unchecked};
+  if (check.subject == Check::Subject::fault) gate.name += " is tested";
+  if (check.subject != Check::Subject::harm) return gate;
+  gate.name = "no " + check.name;
+  gate.is_skipped = passes(check.verdict);
+  gate.message = gate.is_skipped ? "accepted: " + check.figure
+                                 : fmt::format("{}\nto tolerate it: {}", check.figure, HarmNames({&result, 1}).accept_line());
+  return gate;
 }
 
 }  // namespace
 
 RunChecks::RunChecks(const RunPlan& plan)
-    : plan_(plan), variants_(plan.scenarios.size()), harms_(plan.scenarios.size()), measures_(plan.scenarios) {}
+    : plan_(plan), variants_(plan.scenarios.size()), measures_(plan.scenarios) {}
 
-void RunChecks::add(Histories& histories, Section section, std::size_t position, std::uint64_t seed,
+void RunChecks::add(Histories& histories, std::optional<Check::Subject> section, std::size_t position, std::uint64_t seed,
                     const GateCheck& check) {
   History& history = histories[{section, position, check.name}];
   const bool is_worse = worse(history.worst.code, check.code) != history.worst.code;
@@ -47,32 +44,23 @@ void RunChecks::add(Histories& histories, Section section, std::size_t position,
   if (check.code == ExitCode::held && !check.is_skipped) ++history.held;
 }
 
-void RunChecks::add_expectations(Histories& histories, std::uint64_t seed,
-                                 const std::vector<ExpectationFinding>& findings) {
-  std::size_t position = 0;
-  for (const ExpectationFinding& found : findings)
-    add(histories, Section::expectations, position++, seed,
-        {found.claim, exit_code(found.finding.verdict), found.finding.figure});
-}
-
 void RunChecks::on_run(std::size_t variant, std::uint64_t seed, const tl::expected<RunResult, RunError>& result) {
   Histories& histories = variants_.at(variant);
-  add(histories, Section::completion, 0, seed, completion_check(result));
+  add(histories, std::nullopt, 0, seed, completion_check(result));
   if (!result) return;
-  add_expectations(histories, seed, result->expectations);
-  for (const InvariantFinding& invariant : result->invariants)
-    add(histories, Section::invariants, 0, seed, invariant_check(invariant));
-  harms_[variant].add({}, *result);
-  // It is skipped, so it changes no exit code.
-  for (const FaultFinding& fault : idle_faults(*result))
-    add(histories, Section::faults, 0, seed,
-        {fmt::format("the fault '{}' is tested", fault.id), ExitCode::held,
-         fmt::format("at seed {}, {}", seed, idle_fault_text(fault)), true});
+  std::size_t position = 0;
+  for (const Check& check : checks_of(*result))
+    add(histories, check.subject, check.subject == Check::Subject::expectation ? position++ : 0, seed,
+        gate_check(check, *result));
+  verdict_ = combined(verdict_, verdict_of(*result));
   measures_.add(variant, *result);
 }
 
 void RunChecks::on_comparisons(std::uint64_t seed, const std::vector<ExpectationFinding>& comparisons) {
-  add_expectations(comparisons_, seed, comparisons);
+  std::size_t position = 0;
+  for (const ExpectationFinding& found : comparisons)
+    add(comparisons_, Check::Subject::expectation, position++, seed,
+        {found.claim, exit_code(found.finding.verdict), found.finding.figure});
 }
 
 CheckSuite RunChecks::suite_of(const Histories& histories, const std::string& variant) const {
@@ -80,9 +68,11 @@ CheckSuite RunChecks::suite_of(const Histories& histories, const std::string& va
   for (const auto& [key, history] : histories) {
     GateCheck& check = suite.checks.emplace_back(history.worst);
     if (check.message.ends_with('\n')) check.message.pop_back();
+    // A harm or an untested fault is a check only at the seeds that have it.
+    const std::uint64_t runs = std::get<0>(key) >= Check::Subject::harm ? histories.begin()->second.runs : history.runs;
     if (!plan_.options.seeds.empty() && !check.is_skipped)
-      check.message = fmt::format("held at {} of {}; at seed {}: {}", history.held, counted_noun(history.runs, "seed"),
-                                  history.worst_seed, check.message);
+      check.message = fmt::format("held at {} of {}; at seed {}: {}", history.held + runs - history.runs,
+                                  counted_noun(runs, "seed"), history.worst_seed, check.message);
     if (check.code != ExitCode::held) check.replay = replay_command(plan_.options, variant, history.worst_seed);
   }
   return suite;
@@ -91,10 +81,8 @@ CheckSuite RunChecks::suite_of(const Histories& histories, const std::string& va
 std::vector<CheckSuite> RunChecks::suites() const {
   std::vector<CheckSuite> suites;
   suites.reserve(variants_.size() + 1);
-  for (std::size_t i = 0; i < variants_.size(); ++i) {
+  for (std::size_t i = 0; i < variants_.size(); ++i)
     suites.push_back(suite_of(variants_[i], plan_.scenarios[i].variant));
-    for (const GateCheck& check : damage_checks(harms_[i])) suites.back().checks.push_back(check);
-  }
   suites.push_back(suite_of(comparisons_, {}));
   return suites;
 }

@@ -10,6 +10,7 @@
 #include "commands/gate/checks.h"
 #include "commands/gate/run_measures.h"
 #include "commands/run/run_plan.h"
+#include "run/checks.h"
 
 namespace orrery::cli {
 
@@ -26,27 +27,25 @@ class RunChecks final : public RunObserver {
 
   // A suite for each variant, and then one for the comparisons. A check has the worst result of its seeds.
   std::vector<CheckSuite> suites() const;
+  bool is_unchecked() const { return verdict_ == Verdict::unchecked; }
   const MeasureTable& measures() const { return measures_; }
 
  private:
-  enum class Section : std::uint8_t { completion, expectations, invariants, faults };
   // One check at all seeds so far.
   struct History {
     GateCheck worst;
     std::uint64_t worst_seed = 0, runs = 0, held = 0;
   };
-  // By section, position in the file and name.
-  using Histories = std::map<std::tuple<Section, std::size_t, std::string>, History>;
+  // By subject, position in the file and name. The completion has no subject, and so comes first.
+  using Histories = std::map<std::tuple<std::optional<Check::Subject>, std::size_t, std::string>, History>;
 
-  static void add(Histories& histories, Section section, std::size_t position, std::uint64_t seed,
-                  const GateCheck& check);
-  static void add_expectations(Histories& histories, std::uint64_t seed,
-                               const std::vector<ExpectationFinding>& findings);
+  static void add(Histories& histories, std::optional<Check::Subject> section, std::size_t position,
+                  std::uint64_t seed, const GateCheck& check);
   CheckSuite suite_of(const Histories& histories, const std::string& variant) const;
 
   const RunPlan& plan_;
   std::vector<Histories> variants_;
-  std::vector<HarmTally> harms_;  // by variant
+  Verdict verdict_ = Verdict::unchecked;
   Histories comparisons_;
   MeasureTable measures_;
 };

@@ -14,7 +14,6 @@
 #include "run/comparisons.h"
 #include "run/fingerprint.h"
 #include "run/harm_tally.h"
-#include "run/idle_faults.h"
 #include "run/launch.h"
 #include "run/programs.h"
 #include "run/report_end.h"
@@ -46,26 +45,23 @@ class Tally {
   void add(std::uint64_t seed, const RunResult& result) {
     ++runs_;
     fingerprints_ += result.fingerprint + "\n";
-    for (std::size_t i = 0; i < result.expectations.size(); ++i) {
-      const ExpectationFinding& found = result.expectations[i];
-      add(i, found.claim, seed, found.finding.verdict, found.finding.figure);
+    std::size_t position = 0;
+    for (const Check& check : checks_of(result)) {
+      if (check.subject == Check::Subject::expectation)
+        add(position++, check.name, seed, check.verdict, check.figure);
+      else if (!passes(check.verdict) && !check.is_detail && check.name != kProgramInvariant)
+        add(kUnwritten, check.name, seed, check.verdict, check.figure);
+      else if (check.subject == Check::Subject::fault)
+        idle_faults_[check.name + ": " + check.figure].push_back(seed);
     }
-    // An invariant that no expectation names is held against the run all the same.
     const Verdict verdict = verdict_of(result);
-    const bool is_explained =
-        std::any_of(result.expectations.begin(), result.expectations.end(),
-                    [&](const ExpectationFinding& found) { return found.finding.verdict == verdict; });
     if (const std::optional<ProgramFailure>& failure = result.program_failure)
-      add(kBrokenOff, "the program makes no error", seed,
+      add(kUnwritten, "the program makes no error", seed,
           failure->is_undecided() ? Verdict::undecided : Verdict::failed, failure->summary);
-    else if (verdict != Verdict::held && !is_explained)
-      add(result.expectations.size(), "every invariant", seed, verdict, "");
-    if (verdict != Verdict::held) looked_at_.push_back(seed);
+    if (!passes(verdict)) looked_at_.push_back(seed);
+    verdict_ = combined(verdict_, verdict);
     for (const std::string& text : result.unmodelled) unmodelled_[text].push_back(seed);
-    for (const FaultFinding& fault : idle_faults(result)) idle_faults_[idle_fault_text(fault)].push_back(seed);
-    const bool is_idle = has_idle_nemesis(result);
-    if (is_idle) without_faults_.push_back(seed);
-    if (std::ranges::count_if(result.story, &StoryLine::is_warning) > (is_idle ? 1 : 0)) warned_.push_back(seed);
+    if (std::ranges::any_of(result.story, &StoryLine::is_warning)) warned_.push_back(seed);
     code_ = worse(code_, exit_code(verdict));
   }
   // What holds between the variants, at one seed.
@@ -75,19 +71,22 @@ class Tally {
       add(i, comparisons[i].claim, seed, found.verdict, found.figure);
       if (found.verdict != Verdict::held && (looked_at_.empty() || looked_at_.back() != seed))
         looked_at_.push_back(seed);
+      verdict_ = combined(verdict_, found.verdict);
       code_ = worse(code_, exit_code(found.verdict));
     }
   }
   void add(std::uint64_t seed, const RunError& error) {
     ++runs_;
     const bool is_bug = error.kind == RunError::Kind::died;
-    add(kBrokenOff, !is_bug ? "the run completes" : "the run does not crash", seed, Verdict::failed,
+    add(kUnwritten, !is_bug ? "the run completes" : "the run does not crash", seed, Verdict::failed,
         error.text.substr(0, error.text.find('\n')));
     looked_at_.push_back(seed);
+    verdict_ = Verdict::failed;
     code_ = worse(code_, is_bug ? ExitCode::bug : ExitCode::bad_input);
   }
 
   ExitCode code() const { return code_; }
+  Verdict verdict() const { return verdict_; }
   bool has_idle_fault() const { return !idle_faults_.empty(); }
   bool is_empty() const { return rows_.empty(); }
   std::uint64_t runs() const { return runs_; }
@@ -105,7 +104,8 @@ class Tally {
   std::string text(const SeedRuns& all, const Paint& paint) const;
 
  private:
-  static constexpr std::size_t kBrokenOff = 1'000'000;
+  // The order of a check that is no expectation. It has a row only if it did not hold at some seed.
+  static constexpr std::size_t kUnwritten = 1'000'000;
 
   struct Row {
     std::size_t order = 0;
@@ -113,6 +113,7 @@ class Tally {
     std::vector<std::uint64_t> failed, undecided;
     std::string first_figure;  // of the first seed that failed
     std::uint64_t judged = 0;
+    std::string first_doubt = {};
   };
   void add(std::size_t order, const std::string& claim, std::uint64_t seed, Verdict verdict,
            const std::string& figure) {
@@ -124,6 +125,7 @@ class Tally {
       row = rows_.insert(place, Row{order, claim, {}, {}, {}, 0});
     }
     ++row->judged;
+    if (verdict == Verdict::undecided && row->undecided.empty()) row->first_doubt = figure;
     if (verdict == Verdict::undecided) row->undecided.push_back(seed);
     if (verdict != Verdict::failed) return;
     if (row->failed.empty()) row->first_figure = figure;
@@ -134,21 +136,22 @@ class Tally {
   std::vector<Row> rows_;
   std::vector<std::uint64_t> looked_at_;  // seeds that did not hold
   std::string fingerprints_;
-  std::vector<std::uint64_t> warned_, without_faults_;
+  std::vector<std::uint64_t> warned_;
   std::map<std::string, std::vector<std::uint64_t>> unmodelled_, idle_faults_;
   std::uint64_t runs_ = 0;
   ExitCode code_ = ExitCode::held;
+  Verdict verdict_ = Verdict::unchecked;
 };
 
 std::vector<Tally::RowText> Tally::row_texts(const Paint& paint, const std::string& variant) const {
   std::vector<RowText> texts;
   for (const Row& row : rows_) {
-    const std::uint64_t held = row.order < kBrokenOff ? row.judged - row.failed.size() - row.undecided.size()
+    const std::uint64_t held = row.order < kUnwritten ? row.judged - row.failed.size() - row.undecided.size()
                                                       : runs_ - row.failed.size() - row.undecided.size();
     const Verdict verdict = !row.failed.empty()      ? Verdict::failed
                             : !row.undecided.empty() ? Verdict::undecided
                                                      : Verdict::held;
-    const std::string count = fmt::format("held {} of {}", held, row.order < kBrokenOff ? row.judged : runs_);
+    const std::string count = fmt::format("held {} of {}", held, row.order < kUnwritten ? row.judged : runs_);
     std::string text = fmt::format("  {}  {}{}\n", paint.verdict(verdict, padded(count, 18)),
                                    FaultNames({&scenario_, 1}).claim(row.claim), variant.empty() ? "" : ", " + variant);
     const auto list = [&](std::string_view word, const std::vector<std::uint64_t>& seeds) {
@@ -158,6 +161,8 @@ std::vector<Tally::RowText> Tally::row_texts(const Paint& paint, const std::stri
     if (!row.first_figure.empty())
       text += wrapped(fmt::format("at seed {}: {}", row.failed.front(), row.first_figure), page().width, "    ");
     list("undecided", row.undecided);
+    if (row.failed.empty() && !row.first_doubt.empty())
+      text += wrapped(fmt::format("at seed {}: {}", row.undecided.front(), row.first_doubt), page().width, "    ");
     texts.push_back({verdict == Verdict::held, std::move(text)});
   }
   const auto warn = [&](std::string_view what, const std::vector<std::uint64_t>& seeds) {
@@ -165,7 +170,6 @@ std::vector<Tally::RowText> Tally::row_texts(const Paint& paint, const std::stri
     if (!seeds.empty()) texts.push_back({false, wrapped(text, page().width, "  ")});
   };
   warn(kIdleCommand, warned_);
-  warn(kIdleNemesis, without_faults_);
   for (const auto& [text, seeds] : idle_faults_) warn(text, seeds);
   for (const auto& [text, seeds] : unmodelled_) warn(text, seeds);
   return texts;
@@ -224,7 +228,7 @@ std::string medians_text(const Outline& outline, const std::vector<SeedSummary>&
 // What came of all seeds, on one screen. After an interruption, the last variants may lack the last seed.
 std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, const Tally& between,
                        const std::vector<SeedSummary>& summaries, const std::string& caveat,
-                       const HarmTally& harms, const Paint& paint) {
+                       const HarmTally& harms, const HarmNames& names, const Paint& paint) {
   const std::uint64_t seeds = tallies.front().runs(), finished = tallies.back().runs();
   const bool is_partial = finished < runs.seeds.count();
   std::uint64_t run_count = 0;
@@ -250,17 +254,22 @@ std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, 
 
   const std::string head =
       runs.quiet ? "" : medians_text(runs.outline, summaries, seeds, looked_at.empty() && !is_partial);
-  const Verdict verdict = !looked_at.empty() ? Verdict::failed : is_partial ? Verdict::undecided : Verdict::held;
+  Verdict verdict = combined(between.verdict(), is_partial ? Verdict::undecided : Verdict::unchecked);
+  for (const Tally& tally : tallies) verdict = combined(verdict, tally.verdict());
   std::string tail = replays;
   if (!runs.quiet) tail += "\n";
+  tail += accept_text(names, paint);
   // A seed whose last variants did not run counts only if it has failed.
   const std::uint64_t judged = finished + (finished < seeds && looked_at.contains(runs.seeds[finished]) ? 1 : 0);
-  const char* const idle = std::ranges::any_of(tallies, &Tally::has_idle_fault) ? "; a fault met nothing" : "";
+  const char* const idle = std::ranges::any_of(tallies, &Tally::has_idle_fault) ? "; a fault was not tested" : "";
+  const std::string counted =
+      verdict == Verdict::unchecked
+          ? fmt::format("nothing was checked at {}", counted_noun(judged, "seed"))
+          : fmt::format("{}held at {} of {}", is_partial ? "partial: " : "", judged - looked_at.size(),
+                        counted_noun(judged, "seed"));
+  const char* const but = verdict == Verdict::unchecked ? ": " : ", but ";
   const std::string held =
-      hanging(fmt::format("{}held at {} of {}{}{}{}", is_partial ? "partial: " : "", judged - looked_at.size(),
-                          counted_noun(judged, "seed"), harms.damage_clause(), caveat.empty() ? "" : ", but " + caveat,
-                          idle),
-              13, page());
+      hanging(counted + names.accepted_clause() + (caveat.empty() ? "" : but + caveat) + idle, 13, page());
   // As in a single run, harm is never green.
   tail += fmt::format("{}  {}\n", padded("Verdict", 11),
                       !harms.is_empty() && verdict == Verdict::held ? held : paint.verdict(verdict, held));
@@ -323,6 +332,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   std::vector<RunResult> of_seed;  // the variants of the seed at hand that ran to their end
   std::vector<SeedSummary> summaries(variants);
   HarmTally harms;
+  HarmNames names;
   std::size_t done = 0;
   LowestSuccess success;
   bool has_no_expectation = true;
@@ -351,6 +361,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
         if (result) {
           tally.add(seed, *result);
           success.add(*result);
+          names.add(*result);
           has_no_expectation = has_no_expectation && expects_nothing(*result);
           summaries[number % variants].add(*result);
           harms.add(variants > 1 ? result->variant : "", *result);
@@ -384,7 +395,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
     print(harms.text(paint, {page().width, page().breaks || !runs.quiet}) + (runs.quiet ? "" : "\n"));
   const auto caveat = has_no_expectation && code == ExitCode::held ? "no expectations set" + success.clause() : "";
   if (!runs.metrics) {
-    print(short_text(runs, tallies, between, summaries, caveat, harms, paint));
+    print(short_text(runs, tallies, between, summaries, caveat, harms, names, paint));
     return code;
   }
   for (std::size_t i = 0; i < variants; ++i) {
@@ -395,6 +406,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   if (!between.is_empty())
     print(fmt::format("\n{}\n{}", paint.bold("Between the variants"),
                       between.rows_text(paint) + between.replays_text(runs)));
+  print(accept_text(names, paint));
   if (!caveat.empty()) print(fmt::format("{}  {}\n", padded("Verdict", 11), hanging(caveat, 13, page())));
   return code;
 }

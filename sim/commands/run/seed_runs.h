@@ -26,7 +26,7 @@ struct SeedRuns {
   RunObserver* observer = nullptr;
 };
 
-// Summarises the warnings of a story, other than kIdleNemesis.
+// Summarises the warnings of a story.
 inline constexpr std::string_view kIdleCommand = "an admin command was postponed or had no effect";
 
 // The JSON line of an aborted run, and that of one seed's comparisons if there are any.

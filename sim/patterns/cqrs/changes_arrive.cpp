@@ -101,7 +101,7 @@ bool ChangesArrive::is_catching_up() const {
       behind_since_, [&](const std::optional<Instant>& since) { return since && latest_.time - *since > kLongBehind; });
 }
 
-void ChangesArrive::read(const DataReport& report, bool is_asked) {
+void ChangesArrive::read(const DataReport& report) {
   const auto account = std::ranges::find(report.accounts, group_, &DataAccount::group);
   const Instant end = latest_.time;
   if (account == report.accounts.end()) return;
@@ -117,7 +117,7 @@ void ChangesArrive::read(const DataReport& report, bool is_asked) {
   std::int64_t lost = 0;
   for (const DataIncident& loss : account->losses) {
     if (!concerns(loss)) continue;
-    if ((is_asked && !loss.is_chosen) || (is_judged && has_met_poison_) ||
+    if (!loss.is_chosen || (is_judged && has_met_poison_) ||
         (is_judged && keeps_key_order_ && (loss.is_overtaken || reads_log_)))
       lost += loss.count;
     else if (is_stalled(loss.resting_since))

@@ -32,7 +32,7 @@ class ChangesArrive final : public DataChecker {
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
   void on_finish(Instant end) override { latest_.time = end; }
-  void read(const DataReport& report, bool is_asked) override;
+  void read(const DataReport& report) override;
 
  private:
   bool concerns(const DataIncident& loss) const;

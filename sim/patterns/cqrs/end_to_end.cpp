@@ -135,8 +135,8 @@ void EndToEnd::on_finish(Instant end) {
   end_ = end;
 }
 
-void EndToEnd::read(const DataReport& report, bool is_asked) {
-  arrivals_.read(report, is_asked);
+void EndToEnd::read(const DataReport& report) {
+  arrivals_.read(report);
   // A change that was corrupted on its way counts as processed in the ledger, but is not shown.
   const std::int64_t unshown = std::ranges::count_if(confirmed_, [&](const Record& confirmed) {
     const std::uint64_t* change = stored_.find(static_cast<std::uint64_t>(confirmed.a));

@@ -31,7 +31,7 @@ class EndToEnd final : public DataChecker {
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
   void on_finish(Instant end) override;
-  void read(const DataReport& report, bool is_asked) override;
+  void read(const DataReport& report) override;
 
  private:
   void follow_client(const Record& record);

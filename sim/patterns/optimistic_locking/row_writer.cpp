@@ -8,6 +8,7 @@
 #include "kit/node_kind.h"
 #include "services/calls/spans.h"
 #include "services/clients/client_events.h"
+#include "services/data/journal.h"
 #include "services/data/key_value.h"
 
 namespace orrery {
@@ -85,6 +86,7 @@ void RowWriter::ask(Context& ctx, const Operation& operation) {
 void RowWriter::on_call_end(Context& ctx, std::uint64_t, const CallEnd& call) {
   if (!call.is_ok) {
     may_have_effect_ = may_have_effect_ || (has_written_ && call.may_have_effect);
+    if (call.is_conflict() && attempt_ >= policies_.retry.attempts_max) journal(ctx).declined(ctx.self());
     return fail_attempt(ctx);
   }
   if (std::exchange(has_written_, true)) return end(ctx, Outcome::ok);

@@ -32,10 +32,11 @@ inline bool can_be_idempotent(const NodeKind& kind) { return kind.server && kind
 inline constexpr std::string_view kAllOrUndone = "all-or-undone";
 inline constexpr std::string_view kAllOrUndoneClaim =
     "A saga ends with all of its steps in effect, or with none (Garcia-Molina & Salem 1987)";
-// It is checked only if a scenario names it, because a design may accept damage.
+// Damage fails a run anyway. A scenario or target names this to forbid also what is otherwise accepted.
 inline constexpr std::string_view kNoDamage = "no-damage";
 inline constexpr std::string_view kNoDamageClaim =
-    "No write or effect is lost, repeated or left half done, and no copy differs, whatever the settings accept";
+    "No write or effect is lost, repeated, half done, wrong or stale, and no other invariant is violated, whatever the "
+    "scenario accepts";
 inline constexpr std::string_view kCopiesAgree = "copies-agree";
 inline constexpr std::string_view kCopiesAgreeClaim =
     "Once the writes of a key have settled, each store or view that derives from other data has the value that its "

@@ -170,6 +170,7 @@ tl::expected<YamlNode, WordsError> condition_map(const YamlNode& item, const Pla
   add("at_least", condition->at_least);
   add("at_most", condition->at_most);
   add("is", condition->is);
+  add("for", condition->covered);
   return map;
 }
 
@@ -199,6 +200,11 @@ tl::expected<ConditionWords, WordsError> split_condition(std::string_view text) 
   condition.measure = found->before.substr(0, found->before.find_last_not_of(' ') + 1);
   condition.name = take_last_clause(found->after, " as ");
   if (!condition.name) condition.name = take_last_clause(condition.measure, " as ");
+  condition.covered = take_last_clause(found->after, " for ");
+  if (condition.covered && condition.covered != kSuccesses)
+    return tl::unexpected(WordsError{*condition.covered,
+                                     fmt::format("expected 'for successes', found {}", in_quotes(*condition.covered)),
+                                     "write a window before it, with `during`"});
   condition.during = take_last_clause(found->after, " during ");
   if (const WordsRead read = read_comparison(condition, *found); !read) return tl::unexpected(read.error());
   if (const std::size_t every = find_unquoted(text, " every "); every != std::string_view::npos)
@@ -240,6 +246,7 @@ YamlNode expectation_in_words(const YamlNode& map) {
   add("at_least", " >= ");
   add("at_most", child(map, "at_least") != nullptr ? " and <= " : " <= ");
   add("is", is_of_invariants ? " is " : " == ");
+  add("for", " for ");
   YamlNode written = text_node(text);
   const YamlNode read = expectation_map(written);
   const auto is_kept = [&](const YamlEntry& entry) {

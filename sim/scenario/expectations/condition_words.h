@@ -4,6 +4,7 @@
 //   MEASURE >= BOUND        MEASURE at least BOUND       MEASURE >= BOUND and <= BOUND          INVARIANT holds
 //   MEASURE == BOUND        MEASURE is BOUND                                                    INVARIANT is violated
 //                                                                                               no damage
+// A bound on a latency can end with `for successes`.
 #pragma once
 
 #include <optional>
@@ -24,6 +25,7 @@ struct ConditionWords {
   std::optional<std::string_view> at_least, at_most, is;
   std::optional<std::string_view> during;  // a window that follows the bound
   std::optional<std::string_view> name;    // after `as`, before or after the bound
+  std::optional<std::string_view> covered;  // after `for`: "successes"
 
   MeasureWords measure_words() const;
   std::string measure_text() const;  // with its window, and without its name

@@ -120,6 +120,7 @@ class ExpectationReader {
     if (fields_.has("metric")) read_metric();
     if (fields_.has("event")) read_event();
     if (fields_.has("state")) read_state();
+    if (out_.kind != ExpectationKind::metric) refuse("anything but a latency", {"for"});
     out_.goal = fields_.value<bool>("goal");
     if (!out_.than.empty()) refuse("a comparison of variants", {"goal"});
     if (out_.kind == ExpectationKind::invariants) refuse("'invariants'", {"goal"});
@@ -131,7 +132,7 @@ class ExpectationReader {
   std::optional<Expectation> read_figure() {
     const std::size_t errors_before = load_.reporter.error_count();
     out_.variant = fields_.value<std::string>("variant").value_or("");
-    if (const Metric* metric = read_measured()) warn_if_window_is_ignored(*metric);
+    read_measured();
     if (has_times_) warn_if_late();
     if (load_.reporter.error_count() != errors_before) return std::nullopt;
     return std::move(out_);
@@ -167,10 +168,8 @@ class ExpectationReader {
     refuse("'metric'", {"after", "within"});
     const Metric* metric = read_measured();
     if (metric == nullptr) return;
-    if (&family_of(*metric) == &data_metrics)
-      refuse(in_quotes(metric->name), {"during"});
-    else
-      warn_if_window_is_ignored(*metric);
+    out_.is_for_successes = fields_.value<std::string>("for").has_value();
+    if (!metric->omits_failures) refuse(fmt::format("'{}', which leaves out no failed request", metric->name), {"for"});
     out_.than = read_than();
     read_bounds(out_.than.empty() ? bound_of(metric->unit) : ReadBound(read_factor));
     require_bound(fmt::format("the metric '{}'", metric->name));
@@ -201,6 +200,7 @@ class ExpectationReader {
     out_.statistic = fields_.value<std::string>("stat").value_or("");
     check_statistic(load_.reporter, item_, *metric, is_in_words_);
     if (!is_of_links) check_source(*metric);
+    check_window(*metric);
     if (!out_.during) out_.warm_up = warm_up_of(*metric, expected_of_.warm_up);
     return metric;
   }
@@ -394,11 +394,11 @@ class ExpectationReader {
     out_.within = fields_.value<Duration>("within");
   }
 
-  void warn_if_window_is_ignored(const Metric& metric) {
+  void check_window(const Metric& metric) {
     if (!metric.is_final || !out_.during) return;
-    load_.reporter.warning(fields_.place_of("during"),
-                           fmt::format("'during' does not apply to '{}', which always covers the whole run", metric.name),
-                           "what becomes of a write or message is known only when the run ends; remove 'during'");
+    load_.reporter.error(fields_.place_of("during"),
+                         fmt::format("'during' cannot be used with '{}', which describes the end of the run", metric.name),
+                         "remove 'during'");
   }
   // What is allowed but hardly meant.
   void warn_if_late() {

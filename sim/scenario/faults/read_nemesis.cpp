@@ -31,6 +31,7 @@ class NemesisReader {
     read_figures(profile != nullptr ? *profile : nemesis_profiles().front());
     if (const YamlNode* during = fields_.node("during"))
       if (const auto window = references_.window(*during)) out_.during = *window;
+    out_.optional = fields_.value<bool>("optional").value_or(false);
     read_targets();
     if (!load_.reporter.has_errors()) check_kinds();
     return std::move(out_);

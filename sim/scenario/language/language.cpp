@@ -179,7 +179,9 @@ constexpr Key kFault[] = {
     shaped("set", Shape::settings,
            "Call policies that a configure fault changes, as calls.TARGET.POLICY: VALUE, or the settings of a "
            "rolling-update's new version"),
-    value("optional", boolean, "false", "", "Allow the fault to match no node; otherwise that is an error"),
+    value("optional", boolean, "false", "",
+          "Allow the fault to do nothing. Otherwise it is an error if it matches no node, and the run is undecided if "
+          "it never strikes or meets nothing"),
     value("enabled", boolean, "true", "", "If false, the fault does not happen, but its id still names its times"),
 };
 
@@ -192,6 +194,7 @@ constexpr Key kNemesis[] = {
     shaped("kinds", Shape::words, "Fault types to choose from with equal probability; by default those of the profile"),
     value("down", integer, "", "0..100000",
           "Maximum number of nodes per group that the nemesis takes down at the same time; by default a minority"),
+    value("optional", boolean, "false", "", "Allow the nemesis to inject no fault; otherwise such a run is undecided"),
 };
 
 constexpr Key kVariant[] = {
@@ -227,6 +230,8 @@ constexpr Key kExpectation[] = {
     shaped("at_most", Shape::bound,
            "Upper bound; for a metric, `0.5 times VARIANT` means half its value in that variant"),
     shaped("is", Shape::bound, "Exact value required"),
+    value("for", choice, "", "successes",
+          "Let a bound on a latency cover only the successful requests; otherwise a failed request counts as too slow"),
     value("variant", name, "", "", "Check the expectation only in this variant"),
     value("goal", boolean, "", "",
           "Whether this is a goal of the system, or only describes the example and is set aside after a change. By "
@@ -277,6 +282,14 @@ constexpr Key kScenario[] = {
     shaped("expect", Shape::section_list,
            "Conditions that must hold for the run to pass, each as a map or in words: p99 latency of user <= 200ms",
            &expectation),
+    shaped("accept", Shape::words,
+           "Harms that the scenario shows or tolerates, such as [lost writes at db]. Any other damage or outage fails "
+           "the run. The harms are: lost writes, repeated effects, half-done operations, wrong data, stale writes, "
+           "failed requests, failed job runs and leader outages, each optionally `at GROUP`; violations of INVARIANT; "
+           "weak point NAME"),
+    value("stage", boolean, "false", "",
+          "Judge the run as a stage of an exercise or challenge. Only the expectations say how much service must "
+          "remain, and a fault may meet nothing. Damage still fails the run"),
     shaped("show", Shape::section, "Display options for the window; they do not affect the run", &show),
 };
 
@@ -300,6 +313,8 @@ constexpr Key kTarget[] = {
     shaped("at_least", Shape::bound, "Lower bound"),
     shaped("at_most", Shape::bound, "Upper bound"),
     shaped("is", Shape::bound, "Exact value required"),
+    value("for", choice, "", "successes",
+          "Let a bound on a latency cover only the successful requests; otherwise a failed request counts as too slow"),
 };
 
 constexpr Key kExperiment[] = {
@@ -342,7 +357,8 @@ constexpr Key kExperiment[] = {
     shaped("maximize", Shape::words, "The same as `maximise`"),
     value("budget", integer, "", "20..100000", "The most runs that `minimise` or `maximise` may use; by default 500"),
     value("judged", boolean, "true", "",
-          "Check the scenario's expectations in every run; false skips the checks and is faster"),
+          "Judge every run; false skips all checks and is faster. A batch with a target or an objective is always "
+          "judged"),
     value("source", text, "", "", "Citation for the published values"),
     shaped("published", Shape::section_list, "Published values to compare the results with", &published),
 };

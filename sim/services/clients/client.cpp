@@ -4,6 +4,7 @@
 
 #include "services/calls/spans.h"
 #include "services/clients/client_events.h"
+#include "services/data/journal.h"
 
 namespace orrery {
 
@@ -90,6 +91,7 @@ void KvClient::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& en
     show_leader(ctx);
     ctx.complete(number, Outcome::ok, end.result.value, end.result.version);
   } else {
+    if (end.is_conflict()) journal(ctx).declined(ctx.self());
     ctx.complete(number, is_read || !end.may_have_effect ? Outcome::failed : Outcome::info);
   }
   pacer_.on_end(ctx, number);

@@ -8,6 +8,7 @@
 #include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 #include "services/clients/workload.h"
+#include "services/data/journal.h"
 
 namespace orrery {
 
@@ -151,6 +152,7 @@ void RequestClient::on_call_end(Context& ctx, std::uint64_t ticket, const CallEn
     const std::int64_t* seen = seen_.find(key);
     if (seen == nullptr || *seen < end.result.version) seen_.set(key, end.result.version);
   }
+  if (end.is_conflict()) journal(ctx).declined(ctx.self());
   const Outcome outcome = end.is_ok ? Outcome::ok : end.may_have_effect ? Outcome::info : Outcome::failed;
   ctx.complete(number, outcome, end.is_ok ? end.result.value : 0, end.is_ok ? end.result.version : 0);
   pacer_.on_end(ctx, number);

@@ -83,6 +83,21 @@ struct FailedStep {
   bool is_refused = false, is_ignored = false, is_in_background = false;
 };
 
+// Whether the stores behind two servers are meant to hold the same values of some keys.
+struct Mirroring {
+  enum class State : std::uint8_t {
+    apart,        // nothing mirrors the writes, or a change capture does, which has its own invariant
+    compared,     // they are, unless another node says otherwise
+    both,         // each write goes to both
+    only_first,   // the second is not in use
+    only_second,  // the first is retired
+  };
+  NodeId first = kNoNode, second = kNoNode;
+  KeyShare keys;
+  State state = State::apart;
+  std::optional<std::int64_t> end = {};  // of the keys
+};
+
 // This base class ignores everything.
 class Journal {
  public:
@@ -101,6 +116,8 @@ class Journal {
   virtual void will_publish(NodeId /*service*/, const Origin&, std::optional<std::size_t> /*call*/) {}
   // The operation is meant for the stores behind `target`, although its client may not learn of a failure there.
   virtual void will_write(NodeId /*target*/, const Origin&) {}
+  // What the node does with two stores from now on.
+  virtual void mirrors(NodeId /*node*/, const Mirroring&) {}
   // The producer has given the message to the broker, for good. An empty topic is the default one.
   virtual void published(NodeId /*producer*/, const StoredEvent&, NodeId /*broker*/, std::string_view /*topic*/) {}
   // The consumer publishes the event again under a new idempotency key, without a step.
@@ -114,6 +131,8 @@ class Journal {
   virtual bool is_owed(const Origin&) { return false; }
   // The reader's calls for the event have ended with a refusal, which is final.
   virtual void refused(NodeId /*reader*/, const StoredEvent&) {}
+  // The application has refused a client's request, as with a version conflict.
+  virtual void declined(NodeId /*client*/) {}
   // A view is built again from the first event, beside the one that is served, or has replaced that one.
   virtual void rebuilds(NodeId /*view*/, bool /*is_done*/) {}
   // A service has applied a side effect. `is_promised_once`: it is meant to recognise a repeated request.

@@ -33,7 +33,7 @@ inline constexpr std::string_view kAnomalyNames[] = {"ignored",   "set_aside",  
                                                      "refused",   "repeated",   "half_written", "reordered",
                                                      "half_done", "multiplied", "circulating",  "held_up"};
 
-// An anomaly that is always a finding. A design may intend it, so only a bound on its metric fails a run.
+// An anomaly that has a metric of its own.
 struct Damage {
   Anomaly anomaly;
   std::string_view metric;
@@ -138,8 +138,7 @@ struct DataReport {
 // A checker that draws its conclusions from the report, after Checker::on_finish.
 class DataChecker : public Checker {
  public:
-  // `is_asked`: the scenario expects something of this invariant, or of all.
-  virtual void read(const DataReport& report, bool is_asked) = 0;
+  virtual void read(const DataReport& report) = 0;
 };
 
 // Gives the counts of the report as metrics. They do not follow from Records, so a run file's replay has none.

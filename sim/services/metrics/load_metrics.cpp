@@ -45,9 +45,11 @@ constexpr Metric kOfLoad[] = {
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Time from the arrival of a request at a server to its response, including queueing and the server's own "
-             "calls. Errors, rejections and redirects are not counted",
+             "calls. Errors, rejections and redirects are not counted, but a bound counts the first two as too slow, "
+             "unless it is `for successes`",
      .summary = "p50 p99",
-     .caption = {.better = Better::lower}},
+     .caption = {.better = Better::lower},
+     .omits_failures = true},
     {.name = "abandoned_work",
      .unit = MetricUnit::count,
      .help = "Number of requests that a server completed after their caller had stopped waiting",
@@ -92,6 +94,14 @@ void LoadMeasure::advance_slices(Instant to) {
   }
 }
 
+void LoadMeasure::count_response(const LoadSample& sample) {
+  const bool has_succeeded = sample.kind == LoadSample::Kind::succeeded;
+  if (has_succeeded && window().contains(sample.time)) abandoned_ += sample.c;
+  if (!window().contains(window().date_of_request(sample.time - Duration::nanoseconds(sample.b), sample.time))) return;
+  ++(has_succeeded ? succeeded_ : failed_);
+  if (has_succeeded) latency_.add(sample.b);
+}
+
 void LoadMeasure::on_load(const LoadSample& sample) {
   using Kind = LoadSample::Kind;
   auto known = instances_.find(sample.node);
@@ -114,12 +124,7 @@ void LoadMeasure::on_load(const LoadSample& sample) {
     instance.in_progress.set(sample.time, sample.a);
   }
   if (sample.kind != Kind::backlog && sample.kind != Kind::workers) instance.unanswered = sample.a;
-  if (is_counted && sample.kind == Kind::succeeded) {
-    ++succeeded_;
-    abandoned_ += sample.c;
-    latency_.add(sample.b);
-  }
-  if (is_counted && sample.kind == Kind::failed) ++failed_;
+  if (sample.kind == Kind::succeeded || sample.kind == Kind::failed) count_response(sample);
   // queue_growth needs the length at the end of the window.
   if (sample.time >= window().end || (!is_arrival && instance.queue() == before)) return;
   advance_slices(sample.time);
@@ -200,20 +205,29 @@ double LoadMeasure::left_out(std::string_view metric) const {
              : 0;
 }
 
-// Load samples do not name their requests. Any request that a server still holds may be an overdue one.
+// Load samples do not name their requests. Any request that a server still holds may be one that hangs.
 std::optional<FigureRange> LoadMeasure::range(std::string_view metric, std::string_view statistic,
                                               std::span<const OpenRequest> open) const {
   if (metric != "server_latency") return std::nullopt;
   std::int64_t held = 0;
   for (const auto& [node, instance] : instances_) held += instance.unanswered;
-  const std::int64_t overdue = std::ranges::count_if(open, [&](const OpenRequest& request) {
+  const std::int64_t hung = std::ranges::count_if(open, [&](const OpenRequest& request) {
     const auto is_measured = [&](const auto& instance) {
       return find_reach(*system_->group_of(request.client), *system_->group_of(instance.first)) != nullptr;
     };
     return request.may_succeed_late() && request.age.nanoseconds() / 2 > latency_.maximum() && system_ != nullptr &&
            std::ranges::any_of(instances_, is_measured);
   });
-  return range_of_statistic(latency_, statistic, std::min(held, overdue));
+  return range_of_statistic(latency_, statistic, std::min(held, hung));
+}
+
+std::optional<FigureRange> LoadMeasure::range_with_failures(std::string_view metric, std::string_view statistic,
+                                                            std::span<const OpenRequest> open) const {
+  const std::optional<FigureRange> of_successes = range(metric, statistic, open);
+  if (failed_ == 0) return of_successes;
+  const std::int64_t hung = of_successes.value_or(FigureRange()).unanswered;
+  return FigureRange{statistic_with_endless(latency_, statistic, failed_),
+                     statistic_with_endless(latency_, statistic, failed_ + hung), hung, failed_};
 }
 
 }  // namespace orrery

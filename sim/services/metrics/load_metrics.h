@@ -27,6 +27,8 @@ class LoadMeasure final : public Measure, public RequestSampler {
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
   std::optional<FigureRange> range(std::string_view metric, std::string_view statistic,
                                    std::span<const OpenRequest> open) const override;
+  std::optional<FigureRange> range_with_failures(std::string_view metric, std::string_view statistic,
+                                                 std::span<const OpenRequest> open) const override;
   Histogram histogram(std::string_view) const override { return latency_; }
   double left_out(std::string_view metric) const override;
 
@@ -47,6 +49,7 @@ class LoadMeasure final : public Measure, public RequestSampler {
 
   // The part of the window in which the node had an instance.
   double presence(NodeId node) const;
+  void count_response(const LoadSample& sample);
   void advance_slices(Instant to);
   // Per second; 0 unless it stands out from chance. `span` is a multiple of 4.
   double growth_in_last(std::size_t span) const;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <utility>
 
 #include "core/statistic.h"
 
@@ -24,14 +25,19 @@ std::optional<FigureRange> range_of_share(double part, double whole, std::int64_
                      quotient_of(part + more, whole + more).value_or(0), unknown + failing};
 }
 
-std::optional<FigureRange> range_of_statistic(Histogram samples, std::string_view statistic, std::int64_t unknown) {
+double statistic_with_endless(Histogram samples, std::string_view statistic, std::int64_t endless) {
   constexpr std::int64_t kEndless = std::int64_t{1} << 62;
+  if (endless == 0) return statistic_of(samples, statistic).value_or(0);
+  samples.add(kEndless, static_cast<std::uint64_t>(endless));
+  const double value = statistic_of(samples, statistic).value_or(0);
+  const bool is_unbounded = !statistic_named(statistic).share() || 2 * value >= static_cast<double>(kEndless);
+  return is_unbounded ? std::numeric_limits<double>::infinity() : value;
+}
+
+std::optional<FigureRange> range_of_statistic(Histogram samples, std::string_view statistic, std::int64_t unknown) {
   if (unknown == 0) return std::nullopt;
   const double low = statistic_of(samples, statistic).value_or(0);
-  samples.add(kEndless, static_cast<std::uint64_t>(unknown));
-  const double high = statistic_of(samples, statistic).value_or(0);
-  const bool is_unbounded = !statistic_named(statistic).share() || high >= static_cast<double>(kEndless);
-  return FigureRange{low, is_unbounded ? std::numeric_limits<double>::infinity() : std::max(low, high), unknown};
+  return FigureRange{low, std::max(low, statistic_with_endless(std::move(samples), statistic, unknown)), unknown};
 }
 
 void OpenRequests::Mean::add(Duration latency) {
@@ -98,15 +104,15 @@ std::vector<OpenRequest> OpenRequests::during(const Window& period) const {
   requests_.for_each_acquired([&](const Request& request) {
     const auto crash = std::ranges::find_if(
         crashes_, [&](const Record& one) { return one.node == request.client && one.time >= request.sent; });
-    const Instant waited_until = std::min(period.end, crash == crashes_.end() ? end() : crash->time);
-    if (waited_until <= std::max(period.begin, request.sent)) return;
+    const Instant waited_until = crash == crashes_.end() ? end() : crash->time;
+    if (!period.contains(request.sent) || waited_until <= request.sent) return;
     const Duration age = waited_until - request.sent;
     const Pace& pace = *paces_.find(pace_key(request));
     const bool is_unusual = age > kOverdueMin && age / kOverdueFactor > pace.usual();
     // A long tail is no sign of a hang, as long as such requests succeed.
-    const bool is_overdue = is_unusual && (age / 2 > pace.slowest || age > part_of_run);
-    open.push_back({request.client, request.operation, age, is_unusual || age > pace.slowest, is_overdue,
-                    is_overdue && age / 2 <= pace.slowest_failure});
+    const bool is_hung = is_unusual && (age / 2 > pace.slowest || age > part_of_run);
+    open.push_back({request.client, request.operation, age, is_unusual || age > pace.slowest, is_hung,
+                    is_hung && age / 2 <= pace.slowest_failure});
   });
   return open;
 }

@@ -15,7 +15,7 @@
 
 namespace orrery {
 
-// A request is not overdue before it has waited this many times the usual latency, and at least this long.
+// An unusual wait is this many times the usual latency, and at least this long.
 inline constexpr std::int64_t kOverdueFactor = 10;
 inline constexpr Duration kOverdueMin = Duration::milliseconds(100);
 
@@ -24,10 +24,10 @@ struct OpenRequest {
   NameId operation = kNoName;
   Duration age;
   bool is_late = false;     // it has waited unusually long
-  bool is_overdue = false;  // it is so late that it may never be answered
-  bool is_failing = false;  // it is overdue, and others have lately failed after such a wait
+  bool is_hung = false;     // it is so late that it may never be answered
+  bool is_failing = false;  // it hangs, and others have lately failed after such a wait
 
-  bool may_succeed_late() const { return is_overdue && !is_failing; }
+  bool may_succeed_late() const { return is_hung && !is_failing; }
 };
 
 // A Measure whose figures have a sample for each request that has ended.
@@ -36,6 +36,11 @@ class RequestSampler {
   // `open` has the requests of all nodes. Returns nothing if they do not bear on the metric.
   virtual std::optional<FigureRange> range(std::string_view metric, std::string_view statistic,
                                            std::span<const OpenRequest> open) const = 0;
+  // The same with each failed request as endless, for a metric that `omits_failures`.
+  virtual std::optional<FigureRange> range_with_failures(std::string_view metric, std::string_view statistic,
+                                                         std::span<const OpenRequest> open) const {
+    return range(metric, statistic, open);
+  }
 
  protected:
   ~RequestSampler() = default;
@@ -46,6 +51,8 @@ class RequestSampler {
 std::optional<FigureRange> range_of_share(double part, double whole, std::int64_t unknown, std::int64_t failing = 0);
 // The range of a statistic, if `unknown` further samples can be arbitrarily high.
 std::optional<FigureRange> range_of_statistic(Histogram samples, std::string_view statistic, std::int64_t unknown);
+// The statistic if `endless` further samples exceed every bound. It is infinite if those decide it.
+double statistic_with_endless(Histogram samples, std::string_view statistic, std::int64_t endless);
 
 // It has no figure of its own, and serves the windows of all other measures.
 class OpenRequests final : public Measure {
@@ -57,7 +64,7 @@ class OpenRequests final : public Measure {
   void on_record(const Record& record) override;
   std::optional<double> figure(std::string_view, std::string_view) const override { return std::nullopt; }
 
-  // After finish(): the requests that waited during the period and never ended, with their ages at its end.
+  // After finish(): the requests that began in the period and never ended.
   std::vector<OpenRequest> during(const Window& period) const;
 
  private:

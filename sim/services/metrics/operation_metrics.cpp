@@ -1,5 +1,9 @@
 #include "services/metrics/operation_metrics.h"
 
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+
 #include "core/check.h"
 #include "core/statistic.h"
 #include "kit/node_kind.h"
@@ -31,10 +35,12 @@ constexpr Metric kOfOperations[] = {
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "End-to-end response time of successful client operations, including retries and backoff. Timing begins "
-             "when the operation was due to start, even if the client was paused and sent it late",
+             "when the operation was due to start, even if the client was paused and sent it late. A bound counts a "
+             "failed operation as too slow, unless it is `for successes`",
      .summary = "p50 p99",
      .by_phase = "p99",
-     .caption = {"latency[ of ]", Aggregation::trailing, Better::lower}},
+     .caption = {"latency[ of ]", Aggregation::trailing, Better::lower},
+     .omits_failures = true},
     {.name = "attempts",
      .unit = MetricUnit::count,
      .help = "Number of attempts made by clients: the first attempt of each operation plus all retries; redirects are "
@@ -52,11 +58,11 @@ constexpr Metric kOfOperations[] = {
      .caption = {"redirect~ followed[ by ]", Aggregation::total, Better::lower}},
     {.name = "throughput",
      .unit = MetricUnit::rate,
-     .help = "Client operations completed per second, whether successful or not",
+     .help = "Client operations completed per second, whether successful or not, whenever they began",
      .caption = {"requests[ from ] complete", Aggregation::trailing, Better::higher}},
     {.name = "goodput",
      .unit = MetricUnit::rate,
-     .help = "Client operations completed successfully per second",
+     .help = "Client operations completed successfully per second, whenever they began",
      .summary = "figure",
      .by_phase = "figure",
      .caption = {"requests[ from ] succeed", Aggregation::trailing, Better::higher}},
@@ -111,7 +117,6 @@ bool OperationsMeasure::reads(RecordKind kind, NameId name) const {
 }
 
 void OperationsMeasure::on_record(const Record& record) {
-  if (record.time >= window().end) return;
   if (operation_ != kNoName &&
       (record.kind == RecordKind::invoked ? record.name != operation_ : open_.find(operation_key(record)) == nullptr))
     return;
@@ -131,20 +136,23 @@ void OperationsMeasure::on_event(const Record& record) {
       late->intended = late->intended - Duration::nanoseconds(record.b);
   } else if (record.name == calls::kPartAnswered.id()) {
     if (Open* answered = open_.find(operation_key(record))) answered->is_partial = true;
-  } else if (record.name == kRedirected.id()) {
-    redirects_.add(record.time);
-  } else if (record.name == kRetried.id() || record.b > 1) {
-    retries_.add(record.time);
+  } else if (record.name != calls::kAttempted.id() || record.b > 1) {
+    const Open* open = open_.find(operation_key(record));
+    (record.name == kRedirected.id() ? redirects_ : retries_)
+        .add(window().date_of_request(open != nullptr ? open->intended : record.time, record.time));
   }
 }
 
 void OperationsMeasure::on_end(const Record& record) {
   const std::optional<Open> invoked = open_.take(operation_key(record));
   ORRERY_CHECK(invoked.has_value(), "an operation to be invoked before it ends, and to end once");
-  ended_.add(record.time);
+  const Instant date = window().date_of_request(invoked->intended, record.time);
+  ended_.add(date);
+  completions_.add(record.time);
   if (record.kind != RecordKind::ok) return;
-  if (invoked->is_partial) partial_.add(record.time);
-  latency_.add(record.time, (record.time - invoked->intended).nanoseconds());
+  successes_.add(record.time);
+  if (invoked->is_partial) partial_.add(date);
+  latency_.add(date, (record.time - invoked->intended).nanoseconds());
 }
 
 std::optional<double> OperationsMeasure::figure(std::string_view metric, std::string_view statistic) const {
@@ -153,8 +161,8 @@ std::optional<double> OperationsMeasure::figure(std::string_view metric, std::st
   if (metric == "attempts") return started_.total() + retries_.total();
   if (metric == "retries") return retries_.total();
   if (metric == "redirects") return redirects_.total();
-  if (metric == "throughput") return quotient_of(ended_.total(), seconds);
-  if (metric == "goodput") return quotient_of(latency_.count(), seconds);
+  if (metric == "throughput") return quotient_of(completions_.total(), seconds);
+  if (metric == "goodput") return quotient_of(successes_.total(), seconds);
   if (metric == "latency") return latency_.statistic(statistic);
   if (metric == "offered_load") return quotient_of(started_.total(), seconds);
   if (metric == "attempts_per_operation") return quotient_of(started_.total() + retries_.total(), started_.total());
@@ -164,36 +172,59 @@ std::optional<double> OperationsMeasure::figure(std::string_view metric, std::st
   return quotient_of(latency_.count(), ended_.total());
 }
 
-// A count or a rate has no range, because a later answer would fall outside its period.
+std::vector<OpenRequest> OperationsMeasure::selected(std::span<const OpenRequest> open) const {
+  std::vector<OpenRequest> own;
+  std::ranges::copy_if(open, std::back_inserter(own), [&](const OpenRequest& request) {
+    return nodes().contains(request.client) && (operation_ == kNoName || request.operation == operation_);
+  });
+  return own;
+}
+
+// A count or a rate has no range, because it describes only what happened before the run ended.
 std::optional<FigureRange> OperationsMeasure::range(std::string_view metric, std::string_view statistic,
                                                     std::span<const OpenRequest> open) const {
-  std::vector<std::int64_t> ages, bounded_ages;
-  std::int64_t late = 0, failing = 0, unknown = 0;
-  for (const OpenRequest& request : open) {
-    if (!nodes().contains(request.client) || (operation_ != kNoName && request.operation != operation_)) continue;
-    ages.push_back(request.age.nanoseconds());
-    // A request can take arbitrarily long only if none nearly as slow has succeeded.
-    if (!request.may_succeed_late() || ages.back() / 2 <= latency_.summary().maximum())
-      bounded_ages.push_back(ages.back());
-    if (request.may_succeed_late()) ++unknown;
-    if (request.is_late) ++late;
-    if (request.is_failing) ++failing;
-  }
-  const auto share = [&](double part) { return range_of_share(part, ended_.total(), unknown, failing); };
+  const std::vector<OpenRequest> own = selected(open);
+  const auto share = [&](double part) {
+    return range_of_share(part, ended_.total(), std::ranges::count_if(own, &OpenRequest::may_succeed_late),
+                          std::ranges::count_if(own, &OpenRequest::is_failing));
+  };
   if (metric == "success_rate") return share(latency_.count());
   if (metric == "full_answer_rate") return share(latency_.count() - partial_.total());
   if (metric == "fallback_rate") return share(partial_.total());
-  if (metric != "latency" || late == 0) return std::nullopt;
+  return metric == "latency" ? latency_range(statistic, own, 0) : std::nullopt;
+}
+
+std::optional<FigureRange> OperationsMeasure::range_with_failures(std::string_view /*metric*/,
+                                                                  std::string_view statistic,
+                                                                  std::span<const OpenRequest> open) const {
+  return latency_range(statistic, selected(open), std::llround(ended_.total() - latency_.count()));
+}
+
+std::optional<FigureRange> OperationsMeasure::latency_range(std::string_view statistic,
+                                                            std::span<const OpenRequest> open,
+                                                            std::int64_t failed) const {
+  const double of_ended = statistic_with_endless(latency_.summary(), statistic, failed);
+  const std::int64_t late = std::ranges::count_if(open, &OpenRequest::is_late);
+  if (late == 0) return failed > 0 ? std::optional(FigureRange{of_ended, of_ended, 0, failed}) : std::nullopt;
+  std::vector<std::int64_t> ages, bounded_ages;
+  for (const OpenRequest& request : open) {
+    ages.push_back(request.age.nanoseconds());
+    // A request can take arbitrarily long only if none nearly as slow has succeeded. One that is expected to fail
+    // bears on a latency only where failures do.
+    const bool may_be_endless = failed > 0 ? request.is_hung : request.may_succeed_late();
+    if (!may_be_endless || ages.back() / 2 <= latency_.summary().maximum()) bounded_ages.push_back(ages.back());
+  }
   if (statistic_named(statistic).kind == Statistic::Kind::stddev) {
     minimise_spread(ages, latency_.summary());
     minimise_spread(bounded_ages, latency_.summary());
   }
   // An age is only a lower bound of a latency, so it cannot lower the figure.
-  const double low =
-      std::max(figure(metric, statistic).value_or(0), statistic_of(latency_.with(ages), statistic).value_or(0));
-  const auto endless =
-      range_of_statistic(latency_.with(bounded_ages), statistic, std::ssize(ages) - std::ssize(bounded_ages));
-  return FigureRange{low, endless ? std::max(low, endless->high) : low, unknown > 0 ? unknown + failing : late};
+  const double low = std::max(of_ended, statistic_with_endless(latency_.with(ages), statistic, failed));
+  const double high = statistic_with_endless(latency_.with(bounded_ages), statistic,
+                                             failed + std::ssize(ages) - std::ssize(bounded_ages));
+  const bool has_unknown = std::ranges::any_of(open, &OpenRequest::may_succeed_late);
+  return FigureRange{low, ages.size() > bounded_ages.size() ? std::max(low, high) : low,
+                     has_unknown ? std::ranges::count_if(open, &OpenRequest::is_hung) : late, failed};
 }
 
 }  // namespace orrery

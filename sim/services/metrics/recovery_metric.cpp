@@ -64,17 +64,17 @@ std::optional<double> RecoveryMeasure::figure(std::string_view metric, std::stri
   return static_cast<double>((kSecond * static_cast<std::int64_t>(recovered)).nanoseconds());
 }
 
-// The clients may not have recovered if the overdue requests, as failures, would spoil the final second.
+// The clients may not have recovered if the hung requests, as failures, would spoil the final second.
 std::optional<FigureRange> RecoveryMeasure::range(std::string_view metric, std::string_view statistic,
                                                   std::span<const OpenRequest> open) const {
-  const std::int64_t overdue = std::ranges::count_if(
-      open, [&](const OpenRequest& request) { return request.is_overdue && nodes().contains(request.client); });
+  const std::int64_t hung = std::ranges::count_if(
+      open, [&](const OpenRequest& request) { return request.is_hung && nodes().contains(request.client); });
   const std::optional<double> recovered = figure(metric, statistic);
-  if (overdue == 0 || !recovered) return std::nullopt;
+  if (hung == 0 || !recovered) return std::nullopt;
   const auto whole = static_cast<std::size_t>(window().overlap(*fault_over_, end()) / kSecond);
   const Second last = whole <= seconds_.size() ? seconds_[whole - 1] : Second();
-  if (is_served(last.succeeded, last.ended + overdue)) return std::nullopt;
-  return FigureRange{*recovered, std::numeric_limits<double>::infinity(), overdue};
+  if (is_served(last.succeeded, last.ended + hung)) return std::nullopt;
+  return FigureRange{*recovered, std::numeric_limits<double>::infinity(), hung};
 }
 
 }  // namespace orrery
