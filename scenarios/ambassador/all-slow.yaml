@@ -54,3 +54,4 @@ expect:
   - { metric: goodput, of: app, during: 14s..20s, at_least: 80/s, variant: patient }
   - { metric: success_rate, of: app, during: 25s..40s, at_least: 99.9% }
   - { metric: goodput, of: app, during: 14s..20s, variant: patient, at_least: 2 times retries }
+accept: [failed requests at app]

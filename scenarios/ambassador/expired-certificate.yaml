@@ -52,5 +52,6 @@ expect:
   - { metric: connect_failures, of: ambassador, during: 13s..16s, at_least: 58, variant: expired }
   - { metric: success_rate, of: app, during: 13s..16s, is: 100%, variant: rotated }
   - { metric: success_rate, of: app, during: 16.1s..18s, is: 100% }
+accept: [failed requests at app]
 
 show: { slow_motion: [fault, certificate_expired] }

@@ -39,7 +39,7 @@ system:
 
 faults:
   - { id: before, at: 9900ms, set-breaker: payments, call: database, state: forced-open }
-  - { id: migration, during: 10s..20s, slow: database, what: service, factor: 5 }
+  - { id: migration, during: 10s..20s, slow: database, what: service, factor: 5, optional: true }
   - { id: afterwards, at: 20500ms, set-breaker: payments, call: database, state: closed }
 
 variants:

@@ -49,3 +49,4 @@ expect:
   - { metric: shed_by_breaker, of: caller, is: 40 }
   - { state: breaker, of: caller, is: open, during: 2450ms..4400ms }
   - { state: breaker, of: caller, is: closed, during: 7100ms..10s }
+accept: [failed requests at caller]

@@ -55,5 +55,6 @@ expect:
   - { metric: success_rate, of: user, during: 20s..60s, at_least: 99%, variant: gives-up }
   - { state: breaker, of: front, is: closed, during: 20s..60s, variant: gives-up }
   - { metric: goodput, of: user, during: 20s..60s, variant: gives-up, at_least: 50 times waits-for-ever }
+accept: [failed requests at user]
 
 show: { layout: layers, slow_motion: [fault, breaker_probing] }

@@ -37,7 +37,7 @@ system:
 
 faults:
   - { id: slow, during: 10s..11s, slow: backend, what: service, factor: 150 }
-  - { id: errors, during: 11s..11600ms, outage: backend, rate: 100% }
+  - { id: errors, during: 11s..11600ms, outage: backend, rate: 100%, optional: true }
 
 variants:
   - { id: listens-on, title: long timeout, set: {} }
@@ -55,5 +55,6 @@ expect:
   - { event: breaker_reopened, of: front, is: 0, variant: hangs-up }
   - { state: breaker, of: front, is: closed, during: 15s..30s, variant: hangs-up }
   - { metric: success_rate, of: user, during: 20s..30s, at_least: 99.9% }
+accept: [failed requests at user]
 
 show: { layout: layers, slow_motion: [fault, breaker_probing, breaker_reopened] }

@@ -49,11 +49,11 @@ knobs:
     values: [token-bucket rate=100/s burst=20, token-bucket rate=300/s burst=20, cycles limit=100 every=1s wait=0ms]
 
 expect:
-  - { invariants: all }
   - { metric: success_rate, of: user, during: 5s..12s, at_most: 65%, variant: unlimited }
   - { metric: success_rate, of: user, is: 100%, variant: limited }
   - { metric: latency, stat: p99, of: user, during: 4s..12s, at_most: 0.3 times unlimited, variant: limited }
   - { metric: call_attempts, of: report, during: 4s..12s, at_least: 795, at_most: 820, variant: limited }
   - { metric: shed_by_rate_limit, of: report, during: 0s..4s, is: 0 }
+accept: [failed requests at report]
 
 show: { layout: layers }

@@ -52,3 +52,4 @@ expect:
   - { metric: requests, of: database, is: 64, variant: every-layer }
   - { metric: requests, of: database, is: 4, variant: one-layer }
   - { metric: requests, of: database, variant: every-layer, at_least: 16 times one-layer, at_most: 16 times one-layer }
+accept: [failed requests at user]

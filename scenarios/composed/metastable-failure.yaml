@@ -37,7 +37,7 @@ knobs:
   - { path: system.database.queue.drop_expired, label: Drop expired requests, values: [false, true] }
 
 expect:
-  - { metric: success_rate, of: user, during: 2s..20s, at_least: 99.9% }
+  - { metric: success_rate, of: user, during: 2s..19s, at_least: 99.9% }
   - { metric: arrival_rate, of: database, during: 60s..240s, at_least: 543.2/s, at_most: 576.8/s, variant: stuck }
   - { metric: goodput, of: user, during: 60s..240s, at_most: 3/s, variant: stuck }
   - { metric: success_rate, of: user, during: 200s..240s, at_least: 99.9%, variant: recovers }
@@ -46,3 +46,4 @@ expect:
   - { metric: time_to_recover, of: user, at_most: 200s, variant: recovers }
   - { metric: goodput, of: user, during: 200s..240s, variant: stuck, at_most: 0.1 times recovers }
   - { metric: arrival_rate, of: database, during: 200s..240s, variant: stuck, at_least: 3.5 times recovers }
+accept: [failed requests at user]

@@ -86,3 +86,4 @@ expect:
   - { metric: success_rate, of: buyer, during: 0s..8s, at_least: 99% }
   - { metric: success_rate, of: buyer, during: 12s..18s, at_most: 30%, variant: shared }
   - { metric: success_rate, of: buyer, during: 12s..18s, at_least: 99%, variant: bulkhead }
+accept: [failed requests at buyer, failed requests at visitor]

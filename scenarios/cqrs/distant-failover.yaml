@@ -48,3 +48,4 @@ expect:
   - { metric: data_lost, of: db, is: 0, variant: excluded }
   - { metric: latency, stat: p50, of: user, during: 16s..20s, at_least: 60ms, variant: anywhere }
   - { metric: latency, stat: p50, of: user, during: 16s..20s, at_most: 5ms, variant: excluded }
+accept: [leader outages at db, leader outages at arbiter]

@@ -42,3 +42,4 @@ expect:
   - { metric: commits_lost, of: orders, at_least: 45, variant: asynchronous }
   - { metric: commits_lost, of: orders, is: 0, variant: synchronous }
   - { metric: success_rate, of: customer, during: 7s..11s, at_least: 99% }
+accept: [failed requests at customer]

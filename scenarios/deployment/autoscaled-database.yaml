@@ -55,3 +55,4 @@ expect:
   - { metric: success_rate, of: user, during: 60s..80s, at_least: 60%, variant: capped }
   - { metric: max_instances, of: shop, at_least: 8, variant: uncapped }
   - { metric: abandoned_work, of: db, at_least: 250, variant: uncapped }
+accept: [failed requests at user]

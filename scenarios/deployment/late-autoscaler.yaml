@@ -54,3 +54,4 @@ expect:
   - { metric: success_rate, of: user, at_least: 99.5%, variant: headroom }
   - { metric: instance_seconds, of: shop, at_most: 520, variant: late }
   - { metric: instance_seconds, of: shop, at_least: 650, variant: headroom }
+accept: [failed requests at user]

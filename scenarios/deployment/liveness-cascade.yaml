@@ -48,3 +48,4 @@ expect:
   - { metric: success_rate, of: user, during: 60s..120s, at_most: 60%, variant: queued }
   - { metric: restarts, of: web, at_most: 0, variant: direct }
   - { metric: success_rate, of: user, at_least: 99.9%, variant: direct }
+accept: [failed requests at user]

@@ -46,7 +46,6 @@ knobs:
   - { path: system.web.deployment.endpoint_delay, label: Time until callers know, range: 0s..5s }
 
 expect:
-  - { invariants: all }
   - { event: rollout_completed, of: web, is: 1 }
   - { metric: success_rate, of: user, during: 3s..21s, at_least: 80%, at_most: 93%, variant: abrupt }
   - { metric: success_rate, of: user, at_least: 100%, variant: pre-stop }

@@ -45,3 +45,4 @@ expect:
   - { metric: money_under_way, of: ledger, at_least: 20, variant: left }
   - { metric: money_under_way, of: ledger, at_least: 10, variant: ticked }
   - { metric: compensations, of: clerk, at_least: 2, variant: back }
+  - { metric: data_lost, of: clerk, at_least: 1, variant: ticked }

@@ -55,5 +55,6 @@ expect:
   - { metric: stale_config_attempts, of: api-4, at_least: 30 }
   - { state: config_version, of: each api, during: 11s..14s, is: 1 }
   - { metric: success_rate, of: user, during: 12s..14s, at_least: 100% }
+accept: [failed requests at user]
 
 show: { hide: [heartbeat], slow_motion: [fault, config_received] }

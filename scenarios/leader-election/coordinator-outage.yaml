@@ -48,5 +48,6 @@ expect:
   - { metric: missed_job_runs, of: worker, during: outage..16s, is: 0, variant: long-lease }
   - { metric: leaderless_time, of: worker, during: crash..42s, at_least: 13s, variant: long-lease }
   - { metric: elections, of: worker, during: crash..42s, is: 1 }
+accept: [failed job runs at worker, leader outages at etcd]
 
 show: { hide: [heartbeat], slow_motion: [fault, leadership_lost, leadership_acquired] }

@@ -49,5 +49,6 @@ expect:
   - { invariants: all, variant: with-fencing }
   - { metric: stale_writes, of: worker, is: 0, variant: with-fencing }
   - { metric: fenced_writes, of: worker, is: 1, variant: with-fencing }
+accept: [failed job runs at worker]
 
 show: { hide: [heartbeat], slow_motion: [fault, leadership_acquired, late_write_accepted, write_fenced], claim: stale_writes of worker }

@@ -36,5 +36,6 @@ expect:
   - { metric: elections, of: worker, during: deploy..3.5s, is: 1 }
   - { metric: candidate_wakeups, of: worker, during: deploy..3.5s, is: 29, variant: watch-all }
   - { metric: candidate_wakeups, of: worker, during: deploy..3.5s, is: 1, variant: watch-predecessor }
+accept: [failed job runs at worker]
 
 show: { hide: [heartbeat], slow_motion: [fault, leadership_acquired] }

@@ -48,5 +48,6 @@ expect:
   # Election liveness allows 3 s.
   - { state: role, of: any server, during: 36s..45s, is: leader }
   - { metric: success_rate, of: client, during: 38s..45s, at_least: 99% }
+accept: [failed requests at client, leader outages at server]
 
 show: { layout: ring, hide: [heartbeat], slow_motion: [fault, became_leader] }

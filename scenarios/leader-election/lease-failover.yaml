@@ -55,5 +55,6 @@ expect:
   - { metric: leaderless_time, of: worker, during: deploy..22s, at_most: 50ms, variant: etcd }
   - { metric: missed_job_runs, of: worker, during: crash..14s, at_least: 5 }
   - { metric: duplicate_job_runs, of: worker, is: 0 }
+accept: [failed job runs at worker]
 
 show: { hide: [heartbeat], slow_motion: [fault, lease_ended, leadership_acquired] }

@@ -50,5 +50,6 @@ expect:
   - { event: became_leader, of: any server, after: deaf, within: 2s, variant: with-check-quorum }
   - { metric: success_rate, of: client, during: 4s..7s, at_least: 99%, variant: with-check-quorum }
   - { metric: success_rate, of: client, during: 9s..10s, at_least: 99% }
+accept: [failed requests at client, leader outages at server]
 
 show: { layout: ring, hide: [heartbeat], slow_motion: [fault, quorum_lost, became_leader] }

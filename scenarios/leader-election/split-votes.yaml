@@ -43,5 +43,6 @@ expect:
   - { metric: split_votes, of: server, at_most: 5, variant: wide }
   - { metric: election_time, of: server, stat: p50, at_least: 250ms, variant: narrow }
   - { metric: election_time, of: server, stat: p50, at_most: 300ms, variant: wide }
+accept: [leader outages at server]
 
 show: { layout: ring, hide: [heartbeat], slow_motion: [campaign_started, became_leader] }

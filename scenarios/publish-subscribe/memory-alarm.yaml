@@ -44,3 +44,4 @@ expect:
   - { invariants: all }
   - { event: alarm_began, of: jobs, after: workers-stop, within: 3s }
   - { metric: handled, of: worker, during: 30s..40s, variant: shared, at_most: 0.1 times own }
+accept: [failed requests at maker]

@@ -56,3 +56,4 @@ expect:
   - { metric: unowned_time, of: worker, variant: cooperative, at_most: 0.9 times eager }
   - { metric: unowned_time, of: worker, variant: named, at_most: 0.7 times eager }
   - { metric: lost_messages, of: worker, is: 0 }
+accept: [repeated effects at worker]

@@ -48,3 +48,4 @@ knobs:
 expect:
   - { invariants: all }
   - { metric: unowned_time, of: analyst, variant: named, at_most: 0.8 times all-wait }
+accept: [repeated effects at analyst]

@@ -62,3 +62,4 @@ expect:
   - { metric: lost_messages, of: mailer, at_least: 20, variant: unclean }
   - { metric: lost_messages, of: mailer, is: 0, variant: clean }
   - { metric: goodput, of: shop, during: 11s..14s, variant: clean, at_most: 0.6 times unclean }
+accept: [leader outages at broker]

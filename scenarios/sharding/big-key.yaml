@@ -66,3 +66,4 @@ expect:
   - { metric: stall, stat: max, of: shard, variant: patient, at_least: 3s }
   - { metric: promotions, of: shard, variant: patient, is: 0 }
   - { metric: promotions, of: shard, variant: hasty, at_least: 1 }
+accept: [failed requests at user]

@@ -50,3 +50,4 @@ expect:
   - { metric: success_rate, of: user, is: 100%, variant: local }
   - { metric: latency, stat: mean, of: user, during: 1s..3.5s, at_least: 10 times local, variant: global }
   - { event: hints_delivered, of: store, after: outage.end, within: 3s, variant: local }
+accept: [failed requests at user]

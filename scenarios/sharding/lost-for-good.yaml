@@ -57,5 +57,6 @@ expect:
   - { invariants: linearizability, is: violated }
   - { event: shard_given_up, of: directory, after: given-up, within: 100ms }
   - { metric: success_rate, of: user, during: 6s..10s, at_least: 99.9% }
+accept: [failed requests at user]
 
 show: { claim: goodput of user }

@@ -59,5 +59,6 @@ expect:
   - { metric: promotions, of: shard, is: 2 }
   - { metric: success_rate, of: user, during: 12s..15s, at_least: 95% }
   - { metric: success_rate, of: user, during: 26s..30s, at_most: 1% }
+accept: [failed requests at user]
 
 show: { claim: goodput of user }

@@ -82,3 +82,4 @@ expect:
   - { metric: latency, stat: mean, of: us-user, during: 1s..5s, at_least: 5 times zoned, variant: hashed }
   - { metric: success_rate, of: us-user and eu-user, during: 1s..12s, is: 100%, variant: zoned }
   - { metric: success_rate, of: eu-user, during: 6.5s..9s, at_most: 75%, variant: hashed }
+accept: [failed requests at us-user]

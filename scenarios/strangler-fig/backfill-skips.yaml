@@ -48,3 +48,5 @@ expect:
   - { metric: drift_found, of: backfill, during: 30s..40s, at_most: 8, variant: newer-wins }
   - { metric: drift_found, of: backfill, during: 0s..10s, at_most: 8, variant: newer-wins }
   - { metric: drift_found, of: backfill, during: 0s..10s, at_least: 1, variant: one-look }
+  - { metric: data_differing, of: customers, at_least: 1, variant: inserts }
+  - { metric: data_differing, of: customers, at_least: 1, variant: one-look }

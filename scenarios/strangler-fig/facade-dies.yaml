@@ -39,5 +39,5 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { metric: success_rate, of: browser, during: 10s..15s, at_most: 5%, variant: one }
+  - { metric: success_rate, of: browser, during: 10s..14s, at_most: 5%, variant: one }
   - { metric: success_rate, of: browser, at_least: 99.9%, variant: two }

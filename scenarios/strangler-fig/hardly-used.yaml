@@ -39,3 +39,4 @@ expect:
   - { invariants: all }
   - { metric: success_rate, of: auditor, at_least: 95%, variant: patient }
   - { metric: rollbacks, of: migration, is: 1, variant: silence }
+accept: [failed requests at auditor]
