@@ -8,6 +8,7 @@
 #include "core/check.h"
 #include "core/statistic.h"
 #include "core/time.h"
+#include "text/percent.h"
 
 namespace orrery {
 
@@ -36,8 +37,7 @@ std::string figure_text(MetricUnit unit, std::optional<double> figure) {
     case MetricUnit::duration: return to_text(Duration::nanoseconds(std::llround(*figure)));
     case MetricUnit::bytes:
     case MetricUnit::memory: return bytes_text(*figure, unit == MetricUnit::memory);
-    // Cut, not rounded: only what is whole reads as 100%.
-    case MetricUnit::percent: return fmt::format("{:.2f}%", std::floor(*figure * 1e4 + 1e-6) / 100);
+    case MetricUnit::percent: return rounded_percent(*figure, 2);
     case MetricUnit::ratio: return fmt::format("{:.2f}", *figure);
     case MetricUnit::rate: return fmt::format("{:.1f}/s", *figure);
   }
@@ -69,10 +69,11 @@ std::string caption_text(const Metric& metric, std::string_view statistic, std::
 
 std::string short_figure(MetricUnit unit, double value) {
   if (unit == MetricUnit::percent) {
-    const double percent = value > 0 && value < 1 ? std::clamp(value * 100, 0.001, 99.9) : value * 100;
-    return fmt::format("{:.{}g}%", percent, percent > 99 ? 3 : percent < 1 ? 1 : 2);
+    const double percent = 100 * value;
+    const bool has_tenths = percent < 10 || (percent > 99 && percent < 100);
+    return trimmed_percent(value, percent < 0.01 ? 3 : percent < 0.1 ? 2 : has_tenths ? 1 : 0);
   }
-  if (unit == MetricUnit::rate && value >= 10) value = std::round(value);
+  if (unit == MetricUnit::rate && value >= 10) value = std::nearbyint(value);
   std::string text = figure_text(unit, value);
   if (unit == MetricUnit::duration && text.ends_with(" us")) text.replace(text.size() - 2, 1, "µ");
   const std::size_t point = text.find('.'), end = std::min(text.find_first_not_of("-.0123456789"), text.size());

@@ -8,6 +8,7 @@
 #include "run/text_table.h"
 #include "services/deployment/deployment_settings.h"
 #include "services/metrics/load_metrics.h"
+#include "text/percent.h"
 
 namespace orrery {
 
@@ -120,7 +121,7 @@ std::string load_text(std::span<const RunResult> results, const Page& page) {
                                       std::pair(load.busiest + (load.is_of_cpu ? "'s CPU" : ""), load.utilisation)})
       if (share >= kNearlySaturated)
         parts.push_back(
-            fmt::format("{} is {}{:.0f}% utilised", name, parts.empty() ? "the bottleneck, " : "", 100 * share));
+            fmt::format("{} is {}{} utilised", name, parts.empty() ? "the bottleneck, " : "", rounded_percent(share)));
     for (const auto& [group, rate] : load.growing)
       parts.push_back(
           fmt::format("the queue of {} is still growing, by {}", group, figure_text(MetricUnit::rate, rate)));

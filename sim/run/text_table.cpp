@@ -7,6 +7,7 @@
 #include "core/check.h"
 #include "patterns/registry.h"
 #include "run/terminal.h"
+#include "text/percent.h"
 
 namespace orrery {
 
@@ -51,7 +52,7 @@ MetricUnit unit_of(const MetricFinding& metric) {
 
 std::string cell_text(const MetricFinding& metric) {
   const std::string text = figure_text(unit_of(metric), metric.figure);
-  return metric.left_out > 0 ? fmt::format("{} ({:.0f}% failed)", text, std::min(99.0, 100 * metric.left_out)) : text;
+  return metric.left_out > 0 ? fmt::format("{} ({} failed)", text, rounded_percent(metric.left_out)) : text;
 }
 
 std::string name_text(const MetricFinding& metric) {

@@ -174,7 +174,7 @@ TEST_CASE("calls: layered retries are counted") {
 
 TEST_CASE("calls: rounding never turns some into none or all") {
   CHECK(phrase::percent(0.0003) == "0.03%");
-  CHECK(phrase::percent(0.99999) == "99.9%");
+  CHECK(phrase::percent(0.99999) == "99.99%");
   CHECK(phrase::duration(Duration::microseconds(999'900)) == "1 s");
 }
 

@@ -165,7 +165,7 @@ TEST_CASE("claim: every metric has a caption in words") {
   }
   CHECK(caption_text(*find_metric("latency"), "p99", "client", false) == "p99 latency of client");
   CHECK(caption_text(*find_metric("commits_lost"), "", "", true) == "commit lost");
-  CHECK(short_figure(MetricUnit::percent, 0.99999) == "99.9%");
+  CHECK(short_figure(MetricUnit::percent, 0.99999) == "99.99%");
   CHECK(short_figure(MetricUnit::percent, 2.0 / 6325) == "0.03%");
   CHECK(short_figure(MetricUnit::percent, 1) == "100%");
   CHECK(short_figure(MetricUnit::count, 1234500) == "1,234,500");

@@ -1,9 +1,13 @@
 #include "run/metrics.h"
 
+#include <cmath>
+
 #include <catch2/catch.hpp>
 
 #include "patterns/registry.h"
 #include "run/hand_made_run.h"
+#include "run/outline.h"
+#include "text/percent.h"
 
 using namespace orrery;
 using namespace orrery::literals;
@@ -285,6 +289,29 @@ TEST_CASE("figures are shown in the unit that a reader wants") {
   CHECK(figure_text(MetricUnit::rate, 299.96) == "300.0/s");
   CHECK(figure_text(MetricUnit::ratio, 1.236) == "1.24");
   CHECK(figure_text(MetricUnit::count, std::nullopt) == "-");
+}
+
+TEST_CASE("every text of a share is its nearest figure, and only none and all read as 0% and 100%") {
+  CHECK(figure_text(MetricUnit::percent, 1.0 / 109) == "0.92%");
+  CHECK(spoken_figure(MetricUnit::percent, 1.0 / 109) == "0.92%");
+  CHECK(figure_text(MetricUnit::percent, 0.00003) == "0.003%");
+  CHECK(left_out_text(0.996) == "without the 99.6% that failed");
+  CHECK(rounded_percent(-0.9996, 1) == "-99.96%");
+  CHECK(rounded_percent(1 - 1e-15) == "100%");
+  CHECK(trimmed_percent(1.5, 2) == "150%");
+  for (const int all : {7, 109, 2000, 9973}) {
+    for (int some = 1; some < all; ++some) {
+      const double share = static_cast<double>(some) / all;
+      for (const std::string& text : {figure_text(MetricUnit::percent, share), short_figure(MetricUnit::percent, share),
+                                      spoken_figure(MetricUnit::percent, share), rounded_percent(share)}) {
+        const double shown = std::stod(text);
+        const std::size_t point = text.find('.');
+        const double step = point == std::string::npos ? 1 : std::pow(0.1, text.size() - point - 2);
+        if (shown <= 0 || shown >= 100 || std::fabs(shown - 100 * share) > step / 2 + 1e-9)
+          FAIL(some << " of " << all << " reads as " << text);
+      }
+    }
+  }
 }
 
 TEST_CASE("moved keys are those that another endpoint serves although their own is still called") {

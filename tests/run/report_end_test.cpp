@@ -50,13 +50,14 @@ std::string said(const std::string& sentence, const MetricFinding& figure) {
 
 }  // namespace
 
-TEST_CASE("a share is all or none only where it is, and is cut and not rounded near to all") {
+TEST_CASE("a share is all or none only where it is") {
   const auto served = [](double share) {
     return said("It served {success_rate of user} of them.", {"success_rate", "", "user", share});
   };
   CHECK(served(1) == "It served all of them.");
   CHECK(served(0) == "It served none of them.");
-  CHECK(served(0.99999) == "It served 99.9% of them.");
+  CHECK(served(0.99999) == "It served 99.99% of them.");
+  CHECK(served(0.9987) == "It served 99.9% of them.");
   CHECK(served(0.00001) == "It served less than 0.01% of them.");
   CHECK(served(0.0204) == "It served 2% of them.");
   CHECK(served(0.755) == "It served 76% of them.");

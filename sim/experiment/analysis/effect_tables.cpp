@@ -11,6 +11,7 @@
 #include "experiment/analysis/wording/phrases.h"
 #include "experiment/planning/factor_label.h"
 #include "experiment/planning/levels.h"
+#include "text/percent.h"
 
 namespace orrery::experiment {
 
@@ -34,7 +35,7 @@ std::string contrast_cell(MetricUnit unit, const factorial::Contrast& contrast) 
     if (contrast.scale == factorial::Scale::difference) return format.difference(effect);
     const double percent = 100 * std::expm1(effect);
     if (percent >= 900) return fmt::format("×{:.3g}", std::exp(effect));
-    return percent == 0 ? "0" : fmt::format("{:+.{}f}%", percent, percent < 100 ? 1 : 0);
+    return percent == 0 ? "0" : (percent > 0 ? "+" : "") + rounded_percent(percent / 100, percent < 100 ? 1 : 0);
   };
   const auto& [value, interval] = contrast.effect;
   if (!interval || !format.has_interval()) return text(value);

@@ -5,8 +5,10 @@
 #include <fmt/format.h>
 
 #include "findings/thresholds.h"
+#include "kit/captions.h"
 #include "patterns/aliases.h"
 #include "run_file/instances.h"
+#include "text/percent.h"
 #include "text/words.h"
 
 namespace orrery::scene::phrase {
@@ -18,9 +20,7 @@ std::string rate(double per_second) {
 
 std::string percent(double share) {
   if (share <= 0 || share >= 1) return share <= 0 ? "0%" : "100%";
-  if (share < 0.0095) return fmt::format("{:.1g}%", std::max(100 * share, 0.001));
-  if (share > 0.9905) return fmt::format("{:.1f}%", std::min(100 * share, 99.9));
-  return fmt::format("{:.0f}%", 100 * share);
+  return share < 0.0095 || share > 0.9905 ? short_figure(MetricUnit::percent, share) : rounded_percent(share);
 }
 
 std::string amount(double share) { return share >= 1 ? "all" : share > 0.6 ? "most" : share > 0.25 ? "many" : "some"; }

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "text/percent.h"
 #include "text/safe_text.h"
 
 namespace orrery::class_report {
@@ -36,7 +37,7 @@ inline std::string table(const std::vector<std::string>& heading_texts, const st
 }
 
 inline std::string percent_text(std::size_t some, std::size_t all) {
-  return all == 0 ? "" : fmt::format("{}%", (200 * some + all) / (2 * all));
+  return all == 0 ? "" : rounded_percent(static_cast<double>(some) / static_cast<double>(all));
 }
 
 }  // namespace orrery::class_report

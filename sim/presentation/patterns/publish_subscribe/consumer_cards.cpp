@@ -11,6 +11,7 @@
 #include "presentation/patterns/call_cards.h"
 #include "presentation/patterns/publish_subscribe/partition_replicas.h"
 #include "run_file/instances.h"
+#include "text/percent.h"
 
 namespace orrery::scene::events {
 
@@ -280,10 +281,10 @@ struct ConsumerCards {
       if (const std::int64_t own = model.lag(reader, partition, now);
           group.nodes.size() > 1 && partitions.size() > 1 && owner != kNoNode && 5 * own > 4 * lag)
         return out.say(Rank::transition, group,
-                       fmt::format("{} wait in partition {}, which gets {}% of all and only {} may read",
+                       fmt::format("{} wait in partition {}, which gets {} of all and only {} may read",
                                    counted(own, "message"), partition,
-                                   100 * model.partitions().at(partition).at(now).end /
-                                       std::max<std::int64_t>(1, model.published(now)),
+                                   rounded_percent(static_cast<double>(model.partitions().at(partition).at(now).end) /
+                                                   std::max(1.0, static_cast<double>(model.published(now)))),
                                    out.name(owner)));
     }
     for (const NodeId node : reader.nodes)

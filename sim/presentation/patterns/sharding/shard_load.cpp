@@ -6,6 +6,7 @@
 
 #include "patterns/sharding/sharding_events.h"
 #include "presentation/patterns/sharding/shard_scene.h"
+#include "text/percent.h"
 
 namespace orrery::scene::replicas {
 
@@ -91,7 +92,7 @@ void add_memory(const ShardScene& scene) {
     std::vector<Part>& parts = scene.card(node).parts;
     parts.insert(parts.begin() + 1,
                  Part{Part::Type::gauge,
-                      {fmt::format("{:.0f}% of memory{}", 100 * ratio(used, memory),
+                      {fmt::format("{} of memory{}", rounded_percent(ratio(used, memory)),
                                    used > live ? fmt::format(", {} in holes", bytes_text(used - live)) : ""),
                        used > memory ? Ink::refusing : Ink::quiet},
                       std::min(1.0, ratio(used, memory))});

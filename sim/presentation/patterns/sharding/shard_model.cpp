@@ -1,6 +1,7 @@
 #include "presentation/patterns/sharding/shard_model.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include <fmt/format.h>
 
@@ -12,6 +13,7 @@
 #include "patterns/sharding/sharding_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
 #include "services/calls/call_events.h"
+#include "text/percent.h"
 
 namespace orrery::picture {
 
@@ -249,7 +251,8 @@ const gui::HotSpot* ShardModel::hot_key(std::size_t shard, RecordId now) const {
 }
 
 std::string ShardModel::percent(std::int64_t positions) const {
-  return fmt::format("{}%", (100 * positions + end / 2) / end);
+  // A half rounds up, as in the share that a shard records for its card.
+  return rounded_percent(std::nextafter(static_cast<double>(positions) / static_cast<double>(end), 1.0));
 }
 
 std::string ShardModel::tip_of(const Chunk& chunk) const {

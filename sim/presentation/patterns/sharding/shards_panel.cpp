@@ -2,6 +2,7 @@
 // hatched while it migrates, solid afterwards. A shard that joins later gets a lane that fills. Latency comes last.
 #include <algorithm>
 #include <cmath>
+#include <cmath>
 #include <set>
 
 #include <fmt/format.h>
@@ -12,6 +13,7 @@
 #include "presentation/patterns/recording_groups.h"
 #include "presentation/patterns/sharding/key_space.h"
 #include "presentation/timeline_axis.h"
+#include "text/percent.h"
 
 namespace orrery::picture::panels {
 
@@ -37,7 +39,9 @@ class ShardedStore {
   // A leaderless store places itself, and its band shows only the first replica of each key.
   std::string share_text(NodeId shard, Instant time) const {
     const bool is_ring = file_.info().nodes[index(shard)].group == group_;
-    return fmt::format("{:.0f}% of the {}", 100 * space_.shareOf(shard, time), is_ring ? "ring" : "data");
+    // A half rounds up, as in the share that a shard records for its card.
+    const double share = std::nextafter(space_.shareOf(shard, time), 1.0);
+    return fmt::format("{} of the {}", rounded_percent(share), is_ring ? "ring" : "data");
   }
 
   Lane band(const Axis& axis, double height) const {

@@ -9,6 +9,7 @@
 #include "presentation/patterns/recording_groups.h"
 #include "presentation/patterns/strangler_fig/route_history.h"
 #include "presentation/timeline_axis.h"
+#include "text/percent.h"
 
 namespace orrery::picture::panels {
 
@@ -97,9 +98,7 @@ class MigrationPanel final : public PanelSource {
     return whole == 0 ? 0 : static_cast<double>(part) / whole;
   }
 
-  static std::string percent(double share) {
-    return fmt::format("{:.{}f}%", 100 * share, share > 0 && share < 0.1 ? 1 : 0);
-  }
+  static std::string percent(double share) { return rounded_percent(share, share > 0 && share < 0.1 ? 1 : 0); }
 
   // A percentage of a few requests would contradict the share of a canary.
   static std::string share_text(std::uint32_t part, std::uint32_t all) {

@@ -4,19 +4,13 @@
 
 #include "core/name.h"
 #include "services/calls/call_events.h"
+#include "text/percent.h"
 
 namespace orrery {
 
 namespace {
 
 constexpr double kMillionths = 1e6;
-
-// "62%", "86.7%"
-std::string percent_text(double share) {
-  std::string text = fmt::format("{:.1f}", share * 100);
-  if (text.ends_with(".0")) text.resize(text.size() - 2);
-  return text + "%";
-}
 
 }  // namespace
 
@@ -36,8 +30,8 @@ std::optional<std::string> ReachedRates::text(const Record& opening) const {
     if (!is_its || opening.a == 0) continue;
     const auto share = static_cast<double>(reached.b) / static_cast<double>(opening.a);
     text += fmt::format("{}the {} rate, {}, reached the threshold, {}", text.empty() ? "" : " and ",
-                        reached.a == calls::kSlowRate ? "slow-call" : "failure", percent_text(share),
-                        percent_text(static_cast<double>(reached.c) / kMillionths));
+                        reached.a == calls::kSlowRate ? "slow-call" : "failure", trimmed_percent(share, 1),
+                        trimmed_percent(static_cast<double>(reached.c) / kMillionths, 1));
   }
   if (text.empty()) return std::nullopt;
   return text;
