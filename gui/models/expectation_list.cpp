@@ -4,12 +4,13 @@
 
 #include <fmt/format.h>
 
+#include "editing/changed_example.h"
 #include "patterns/registry.h"
 #include "presentation/cards/phrases.h"
 #include "presenters/run_session.h"
+#include "run/checks.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
-#include "run/goals.h"
 #include "run/report_end.h"
 #include "run_file/sqlite.h"
 
@@ -23,16 +24,23 @@ std::string ExpectationList::summary() const {
 namespace {
 
 // The claim names the invariant, so the figure says how it was violated.
-std::string figureOf(const ExpectationFinding& found, const RunResult& result,
-                     const std::optional<Scenario>& scenario) {
-  if (!scenario || found.finding.verdict != Verdict::failed) return found.finding.figure;
+std::string figureOf(const Check& found, const RunResult& result, const std::optional<Scenario>& scenario) {
+  if (!scenario || found.verdict != Verdict::failed) return found.figure;
   for (const Expectation& one : scenario->expectations) {
-    if (one.kind != ExpectationKind::invariants || claim_text(one) != found.claim) continue;
+    if (one.kind != ExpectationKind::invariants || claim_text(one) != found.name) continue;
     const auto invariant = std::ranges::find(result.invariants, one.subject, &InvariantFinding::name);
     if (invariant != result.invariants.end() && !invariant->breaches.empty())
       return with_hint({Verdict::failed, invariant->breaches.front().text}, one).figure;
   }
-  return found.finding.figure;
+  return found.figure;
+}
+
+std::string verdictSentence(const RunResult& result) {
+  const Verdict verdict = verdict_of(result);
+  if (verdict == Verdict::failed) return "The run fails the checks below.";
+  if (verdict == Verdict::undecided) return "The run does not pass, because a check below is undecided.";
+  const std::string held = held_text({&result, 1});
+  return held == "all held" ? "The run went as the scenario expects." : "Overall result: " + held + ".";
 }
 
 }  // namespace
@@ -47,28 +55,23 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
   }
   const FaultNames faults = scenario ? FaultNames({&*scenario, 1}) : FaultNames();
   if (result) {
-    const bool isChanged = scenario && (is_changed(*scenario) || !session.consequence().empty());
-    list.badge = badge_of(scenario.value_or(Scenario()), *result, isChanged);
-    if (isChanged) result = without_demonstrations(*scenario, *std::move(result));
+    list.badge = badge_of(scenario.value_or(Scenario()), *result);
+    list.acceptLine = HarmNames({&*result, 1}).accept_line();
+    list.isSetAside = hasOriginalSetAside(session.file().head().source);
     list.findings = listed_findings(*result, faults);
-    for (const ExpectationFinding& one : result->expectations)
-      list.lines.push_back({one.finding.verdict, one.claim, figureOf(one, *result, scenario)});
-    // As in the terminal, so that both count the same.
-    for (const InvariantFinding& one : result->invariants)
-      if (one.breach_count > 0 && !one.breach_is_expected && !has_expectation_on(*result, one))
-        list.lines.push_back({Verdict::failed, "invariant " + one.name, one.breaches.front().text});
-      else if (one.doubt_count > 0 && !has_expectation_on(*result, one))
-        list.lines.push_back({Verdict::undecided, "invariant " + one.name, one.doubts.front().text});
-    list.whole = {verdict_of(*result), "Not every expectation and invariant held.",
+    for (const Check& one : checks_of(*result)) {
+      using enum Check::Subject;
+      if (one.subject == expectation)
+        list.lines.push_back({one.verdict, one.name, figureOf(one, *result, scenario)});
+      else if (one.subject == harm)
+        list.lines.push_back({one.verdict, (passes(one.verdict) ? "accepted: " : "not accepted: ") + one.name, one.figure});
+      else if (!passes(one.verdict) && !one.is_detail)
+        list.lines.push_back({one.verdict, (one.subject == invariant ? "invariant " : "") + one.name, one.figure});
+    }
+    list.whole = {verdict_of(*result), verdictSentence(*result),
                   fmt::format("{} events, fingerprint {}", result->records, result->fingerprint.substr(0, 12))};
     if (result->warm_up > Duration()) list.whole->figure += ". Warm-up: " + warm_up_text({result->warm_up});
     for (const std::string& limit : result->unmodelled) list.whole->figure += ". Caveat for " + limit;
-    if (list.whole->verdict == Verdict::held) {
-      const std::string held = held_text({&*result, 1});
-      list.whole->claim = isChanged            ? "No goal was missed."
-                          : held == "all held" ? "The run went as the scenario expects."
-                                               : "Overall result: " + held + ".";
-    }
   } else if (scenario) {
     for (const Expectation& one : scenario->expectations)
       if (one.variant.empty() || one.variant == session.file().head().variant)

@@ -23,7 +23,9 @@ struct ExpectationList {
   std::vector<ExpectationLine> lines;
   std::optional<ExpectationLine> whole = {};  // of the run; nothing while it goes on
   std::vector<ListedFinding> findings = {};
-  Badge badge = {};  // once there is a result
+  Badge badge = {};             // once there is a result
+  std::string acceptLine = {};  // empty unless a harm fails the run
+  bool isSetAside = false;      // see editing/changed_example.h
 
   // The text of the badge, or "○ 4 pending".
   std::string summary() const;

@@ -2,6 +2,7 @@
 
 #include <QObject>
 
+#include "editing/changed_example.h"
 #include "editing/template_texts.h"
 #include "models/qt_text.h"
 #include "patterns/registry.h"
@@ -34,8 +35,10 @@ std::vector<Template> starterTemplates() {
   for (const Pattern* pattern : patterns()) {
     if (pattern->explanation.first.empty()) continue;
     if (const auto starter = read_scenario_text(pattern->explanation.first))
-      all.push_back(
-          {qt(pattern->explanation.title), QStringLiteral("my-%1.yaml").arg(qt(pattern->name)), {}, qt(starter->text)});
+      all.push_back({qt(pattern->explanation.title),
+                     QStringLiteral("my-%1.yaml").arg(qt(pattern->name)),
+                     {},
+                     qt(withOriginalTakenOut(*starter))});
   }
   return all;
 }

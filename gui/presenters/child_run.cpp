@@ -5,17 +5,19 @@
 #include <QFileInfo>
 #include <QPointer>
 
+#include "editing/changed_example.h"
 #include "input/installation.h"
 #include "presenters/program_choices.h"
 #include "run_file/run_file.h"
 #include "scenario/loader.h"
+#include "text/quoted.h"
 
 namespace orrery::gui {
 
 namespace {
 
 constexpr int kPollMs = 10;
-// The exit codes of `orrery run` that mean that there was a run: held, failed, undecided (commands/common/exit_code.h).
+// The exit codes of `orrery run` that mean that there was a run: passed, failed, undecided (commands/common/exit_code.h).
 bool isVerdict(int exitCode) { return exitCode == 0 || exitCode == 1 || exitCode == 4; }
 
 }  // namespace
@@ -36,6 +38,18 @@ RunOrder firstOrderOf(const QString& scenario) {
   return {scenario, loaded ? loaded->seed : 1, {}, {}};
 }
 
+RunOrder completedOrder(RunOrder order) {
+  if (!order.results.isEmpty() || (order.draft.isEmpty() && order.set.isEmpty())) return order;
+  const std::string name = order.scenario.toStdString();
+  const auto source = order.draft.isEmpty() ? read_scenario_text(name) : scenario_text_as(order.draft.toStdString(), name);
+  if (!source) return order;
+  LoadOptions options{order.variant.toStdString(), {}};
+  for (const QString& change : order.set) options.overrides.push_back(path_and_value(change.toStdString()));
+  if (const std::string text = withOriginalSetAside(*source, options); text != source->text)
+    order.draft = QString::fromStdString(text);
+  return order;
+}
+
 QStringList scenarioOptions(const RunOrder& order) {
   QStringList options;
   if (!order.variant.isEmpty()) options << QStringLiteral("--variant") << order.variant;
@@ -45,7 +59,7 @@ QStringList scenarioOptions(const RunOrder& order) {
 }
 
 ChildRun::ChildRun(const QString& program, RunOrder order, QObject* parent)
-    : QObject(parent), order_(std::move(order)), process_(program) {
+    : QObject(parent), order_(completedOrder(std::move(order))), process_(program) {
   connect(&process_, &ChildCommand::finished, this, &ChildRun::end);
   connect(&poll_, &QTimer::timeout, this, &ChildRun::look);
 }

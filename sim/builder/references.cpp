@@ -127,6 +127,7 @@ class MentionFinder {
   NameContext groupContext() const {
     const std::string &top = path_[0], key = path_.size() > 2 ? path_[2] : path_.back();
     if (top == "result" || (top == "show" && key == "claim")) return inFigure;
+    if (top == "accept") return [](std::string_view before, std::string_view) { return before.ends_with(" at "); };
     if (top == "knobs") return key == "path" ? pathContext() : nullptr;
     if (top == "system") return path_.size() > 2 && namesGroupInSystem() ? anywhere : nullptr;
     if (top == "expect" && path_.size() == 2) return inCondition<&MeasureWords::of, inExpectedOf>;
@@ -173,6 +174,7 @@ class MentionFinder {
 
 // The part of the scenario that makes no sense without what is mentioned there.
 YamlPath dependentPart(YamlPath path) {
+  if (path[0] == "variants" && path.size() > 3 && path[3] == "accept") return path;
   const std::size_t length = isOneOf(path[0], {"faults", "expect", "knobs"}) ? 2
                              : path[0] == "network"                          ? 3
                              : path[0] == "variants"                         ? 4

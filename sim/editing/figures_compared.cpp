@@ -48,13 +48,18 @@ FigureChange costChange(Cost cost, const RunOutcome& before, const RunOutcome& a
   const bool isShare = counts_requests(cost);
   const bool countsAgree = (after[cost] - before[cost]) * (after.level(cost) - before.level(cost)) > 0 &&
                            std::abs(relativeChange(before.requests, after.requests)) < kSlightChange;
-  const bool showsShare =
-      isShare && before[cost] > 0 && after[cost] > 0 && before.requests != after.requests && !countsAgree;
+  const Trend trend = trend_of(cost, before, after);
+  // A longer run dilutes the same harm, so a share that contradicts the trend is not shown.
+  const bool shareAgrees = trend == Trend::neutral
+                               ? before.length == after.length || before[cost] != after[cost]
+                               : (after.level(cost) > before.level(cost)) == (trend == Trend::worse);
+  const bool showsShare = isShare && before[cost] > 0 && after[cost] > 0 && before.requests != after.requests &&
+                          !countsAgree && shareAgrees;
   const auto text = [&](const RunOutcome& outcome) {
     const std::string count = cost_figure(outcome, cost);
     return showsShare ? fmt::format("{} ({})", short_figure(MetricUnit::percent, outcome.level(cost)), count) : count;
   };
-  return {{}, std::string(cost_label(cost)), text(before), text(after), trend_of(cost, before, after)};
+  return {{}, std::string(cost_label(cost)), text(before), text(after), trend};
 }
 
 // Why a metric matters, from the least important reason to the most.
@@ -258,12 +263,12 @@ std::vector<FigureChange> leadingFigures(const RunOutcome& before, const RunOutc
   return leading;
 }
 
-// A chart that contradicts the verdict would confuse.
-std::optional<Expectation> chartedFigure(const std::vector<RankedMetric>& metrics, Trend verdict,
+// A chart that contradicts the conclusion would confuse.
+std::optional<Expectation> chartedFigure(const std::vector<RankedMetric>& metrics, Trend trend,
                                          const Scenario& scenario) {
   for (const RankedMetric& metric : metrics) {
     if (metric.relevance < Relevance::felt || !has_time_series(*find_metric(metric.values.name))) continue;
-    if (verdict != Trend::neutral && metric.figure.trend != verdict) continue;
+    if (trend != Trend::neutral && metric.figure.trend != trend) continue;
     if (!metric.values.of.empty() && std::ranges::count(scenario.groups, metric.values.of, &Group::name) == 0) continue;
     Expectation figure;
     figure.kind = ExpectationKind::metric;
@@ -276,23 +281,29 @@ std::optional<Expectation> chartedFigure(const std::vector<RankedMetric>& metric
 }
 
 // Only harm makes a run better or worse. Other changes, and the price in workers, are stated without a judgement.
-void setVerdict(FiguresCompared& found, const RunOutcome& before, const RunOutcome& after,
+void setConclusion(FiguresCompared& found, const RunOutcome& before, const RunOutcome& after,
                 const std::vector<RankedMetric>& metrics) {
   if (const std::vector<CostChange> changes = compare(before, after); !changes.empty()) {
     found.trend = changes.front().trend;
     for (const CostChange& change : changes) {
       FigureChange figure = costChange(change.cost, before, after);
-      const bool isWorse = change.trend == Trend::worse, isFirst = found.verdict.empty();
+      const bool isWorse = change.trend == Trend::worse, isFirst = found.conclusion.empty();
       if (isFirst) figure.label[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(figure.label[0])));
-      found.verdict += (!isFirst ? " " : isWorse ? "Worse: " : "Better: ") + changeSentence(figure, isWorse);
+      found.conclusion += !isFirst ? " " : isWorse ? "Worse: " : "Better: ";
+      // Only a part of such a cost has changed, such as one kind of damage.
+      const double rise = after[change.cost] - before[change.cost];
+      const bool isOfPart = !counts_requests(change.cost) && (isWorse ? rise <= 0 : rise >= 0);
+      found.conclusion += isOfPart ? fmt::format("{} changed in part, with {} before and {} after.", figure.label,
+                                              figure.before, figure.after)
+                                : changeSentence(figure, isWorse);
     }
   } else if (!metrics.empty() && metrics.front().relevance >= Relevance::felt) {
-    found.verdict = changeSentence(metrics.front().figure, metrics.front().change > 0);
+    found.conclusion = changeSentence(metrics.front().figure, metrics.front().change > 0);
   } else if (before.capacity != after.capacity) {
-    found.verdict =
+    found.conclusion =
         fmt::format("The outcome is the same with {} workers.", after.capacity > before.capacity ? "more" : "fewer");
   } else {
-    found.verdict = before.amounts != after.amounts ? "The outcome is about the same." : "The outcome is the same.";
+    found.conclusion = before.amounts != after.amounts ? "The outcome is about the same." : "The outcome is the same.";
   }
 }
 
@@ -307,7 +318,7 @@ FiguresCompared compareFigures(const FinishedRun& before, const FinishedRun& aft
                    later = run_outcome(after.scenario, after.result);
   const std::vector<RankedMetric> metrics = rankedMetrics(before, after);
   FiguresCompared found;
-  setVerdict(found, earlier, later, metrics);
+  setConclusion(found, earlier, later, metrics);
   found.all = failedChecks(before, after);
   found.leading = leadingFigures(earlier, later, found.all, metrics);
   for (const RankedMetric& metric : metrics) found.all.push_back(metric.figure);

@@ -24,9 +24,9 @@ struct FigureChange {
 };
 
 struct FiguresCompared {
-  std::string verdict;  // "Better: failed requests fell from 716 to 0."
+  std::string conclusion;  // "Better: failed requests fell from 716 to 0."
   Trend trend = Trend::neutral;
-  std::vector<FigureChange> leading;   // three to five; the cost that decides the verdict is the first
+  std::vector<FigureChange> leading;   // three to five; the cost that decides the conclusion is the first
   std::vector<FigureChange> all;       // the checks that failed in either run, and then each metric that differs
   std::optional<Expectation> charted;  // the metric that best shows the difference over time
 };

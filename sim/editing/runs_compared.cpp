@@ -68,13 +68,13 @@ void adoptClaim(RunResult& result, const scene::Claim& claim) {
 void addResults(RunsCompared& found, const RunFile& before, const RunFile& after, const std::function<bool()>& goesOn) {
   const auto earlier = run_file::scenario_of(before), later = run_file::scenario_of(after);
   if (!earlier || !later) {
-    found.figures.verdict = "The scenario of one run cannot be read, so the outcomes cannot be compared.";
+    found.figures.conclusion = "The scenario of one run cannot be read, so the outcomes cannot be compared.";
     return;
   }
   found.changes = changesInWords(*earlier, before.head().seed, *later, after.head().seed);
   auto first = before.result(), second = after.result();
   if (!first || !second) {
-    found.figures.verdict = "One run is incomplete, so the outcomes cannot be compared.";
+    found.figures.conclusion = "One run is incomplete, so the outcomes cannot be compared.";
     return;
   }
   std::optional<ComparisonChart> claims = claimsWithPeriod(before, after, *later, goesOn);

@@ -7,6 +7,7 @@
 
 #include "findings/text.h"
 #include "kit/captions.h"
+#include "run/checks.h"
 #include "run/goals.h"
 #include "run/idle_faults.h"
 
@@ -48,55 +49,57 @@ std::string harms_text(const RunOutcome& outcome, const RunResult& result) {
   return fmt::to_string(fmt::join(texts, "; "));
 }
 
-// "2 goals missed"; empty if everything held.
-std::string open_checks_text(const RunResult& judged, std::string_view noun) {
-  const Verdict verdict = verdict_of(judged);
-  if (verdict == Verdict::held) return {};
-  const auto count = std::ranges::count(judged.expectations, verdict,
-                                        [](const ExpectationFinding& one) { return one.finding.verdict; });
-  // An invariant is checked even if no expectation names it.
-  if (count == 0) return verdict == Verdict::failed ? "A guarantee was broken" : "A guarantee could not be checked";
-  return things_text(static_cast<double>(count), noun) + (verdict == Verdict::failed ? " missed" : " undecided");
+// Why the run does not pass, followed by its harm.
+std::string objection_text(const RunResult& result, Verdict verdict, const std::string& harm) {
+  std::vector<Check> open = checks_of(result);
+  std::erase_if(open, [&](const Check& one) { return one.verdict != verdict; });
+  const Check& first = open.at(0);
+  const bool has_failed = verdict == Verdict::failed;
+  if (has_failed && first.subject != Check::Subject::expectation)
+    return "Does not pass: " + (!harm.empty()                           ? harm
+                                : first.subject == Check::Subject::harm ? first.figure
+                                                                        : first.name + " was violated");
+  const auto count = std::ranges::count(open, Check::Subject::expectation, &Check::subject);
+  std::string why;
+  if (count > 0)
+    why = things_text(static_cast<double>(count), "expectation") + (has_failed ? " missed" : " undecided");
+  else if (first.subject == Check::Subject::invariant)
+    why = fmt::format("Undecided: {} could not be checked", first.name);
+  else
+    why = fmt::format("Undecided: {} was not tested", first.name);
+  return harm.empty() ? why : why + "; " + harm;
 }
 
-std::string set_aside_note(std::int64_t count) {
-  if (count == 0) return {};
-  return fmt::format("Changed run: {} set aside, because {} only the original.",
-                     things_text(static_cast<double>(count), "expectation") + (count == 1 ? " is" : " are"),
-                     count == 1 ? "it describes" : "they describe");
+std::string passing_text(const RunOutcome& outcome, const RunResult& result, Light light, const std::string& harm) {
+  if (light == Light::green && !harm.empty()) return "Goals met; " + harm;
+  const std::string accepted = HarmNames({&result, 1}).accepted_clause();
+  if (!accepted.empty()) return (harm.empty() ? "Passes" : harm + "; passes") + accepted;
+  if (!harm.empty()) return harm;
+  return outcome.requests > 0 ? "No request failed" : "No harm done";
 }
 
 }  // namespace
 
-Badge badge_of(const Scenario& scenario, const RunResult& result, bool is_after_change) {
-  const RunResult judged = is_after_change ? without_demonstrations(scenario, result) : result;
+Badge badge_of(const Scenario& scenario, const RunResult& result) {
+  const Verdict verdict = verdict_of(result);
   const RunOutcome outcome = run_outcome(scenario, result);
   const std::string harm = harms_text(outcome, result);
-  const std::string checks = open_checks_text(judged, is_after_change ? "goal" : "expectation");
-  Badge badge{light_of(outcome, accepted_failures(scenario)), harm,
-              set_aside_note(std::ssize(result.expectations) - std::ssize(judged.expectations))};
-  if (!checks.empty()) {
-    badge.light = std::max(badge.light, verdict_of(judged) == Verdict::failed ? Light::red : Light::amber);
-    badge.text = harm.empty() ? checks : checks + "; " + harm;
-  } else if (harm.empty()) {
-    badge.text = outcome.requests > 0 ? "No request failed" : "No harm done";
-  } else if (badge.light == Light::green) {
-    badge.text = "Goals met; " + harm;
-  } else if (!is_after_change && std::ranges::any_of(scenario.expectations, demonstrates_harm)) {
-    badge.text += ", as this example shows";
-  }
-  badge.text += idle_faults_clause({&result, 1});
-  constexpr std::array kSigns{"✓ ", "⚠ ", "✗ "};
-  badge.text.insert(0, kSigns.at(static_cast<std::size_t>(badge.light)));
-  return badge;
+  Light light = light_of(outcome, accepted_failures(scenario));
+  // The verdict decides what is severe, so a red run that passes always has an accepted harm.
+  if (result.harms.empty()) light = std::min(light, Light::amber);
+  if (verdict == Verdict::undecided || (harm.empty() && !result.harms.empty())) light = std::max(light, Light::amber);
+  if (verdict == Verdict::failed || has_damage(result)) light = Light::red;
+  const std::string sign = verdict == Verdict::failed ? "✗ " : light == Light::green ? "✓ " : "⚠ ";
+  if (!passes(verdict)) return {light, sign + objection_text(result, verdict, harm)};
+  return {light, sign + passing_text(outcome, result, light, harm) + idle_faults_clause({&result, 1})};
 }
 
 bool has_harm(const Scenario& scenario, const RunResult& result) {
-  return badge_of(scenario, result, true).light != Light::green || std::ranges::any_of(result.findings, is_notable);
+  return badge_of(scenario, result).light != Light::green || std::ranges::any_of(result.findings, is_notable);
 }
 
 nlohmann::ordered_json judged_json(const Scenario& scenario, const RunResult& result) {
-  const Badge badge = badge_of(scenario, result, is_changed(scenario));
+  const Badge badge = badge_of(scenario, result);
   nlohmann::ordered_json json = to_json(result);
   nlohmann::ordered_json& outcome = json["outcome"] = to_json(run_outcome(scenario, result));
   outcome["light"] = light_name(badge.light);

@@ -9,12 +9,12 @@ namespace orrery {
 
 struct Badge {
   Light light = Light::green;
-  std::string text = {};  // "✗ 716 requests failed; 30 requests were late". It names every cost
-  std::string note = {};  // says which expectations were set aside; usually empty
+  // "✗ Does not pass: 716 requests failed; 30 requests were late". It names every cost, and only a failed run has "✗".
+  std::string text = {};
 };
 
-// After a change, only the goals count. Otherwise any failed expectation is news, and is told first.
-Badge badge_of(const Scenario& scenario, const RunResult& result, bool is_after_change);
+// A failed run is red, and an undecided one is not green. A red run that passes names the harms that are accepted.
+Badge badge_of(const Scenario& scenario, const RunResult& result);
 
 // Whether there is anything to repair. A run that meets its goals can still have harm.
 bool has_harm(const Scenario& scenario, const RunResult& result);

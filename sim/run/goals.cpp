@@ -4,7 +4,7 @@
 
 #include "kit/captions.h"
 #include "patterns/registry.h"
-#include "run/expectation_text.h"
+#include "run/outline.h"
 #include "scenario/expectations/read_expectations.h"
 #include "scenario/loader.h"
 
@@ -29,15 +29,19 @@ bool excludes_best_value(const Expectation& expectation, const Metric& metric) {
   return is_higher_better ? metric.unit != MetricUnit::percent || value < 1 : value > 0;
 }
 
+// Nothing unless it is a goal for the success rate of the whole run.
+std::optional<double> least_success(const Expectation& one) {
+  if (one.subject != "success_rate" || one.during || one.after || !one.than.empty() || !is_goal(one) ||
+      (one.of && !one.of->role.empty()))
+    return std::nullopt;
+  return read_metric_bound(MetricUnit::percent, one.at_least.value_or("100%")).value_or(1);
+}
+
 // The highest success rate that a goal for the whole run asks of the client; 100% if there is no such goal.
 double required_success(const std::vector<Expectation>& expectations, const Group& client) {
   std::optional<double> highest;
-  for (const Expectation& one : expectations) {
-    const bool covers_client = !one.of || (one.of->group == client.name && one.of->role.empty());
-    if (one.subject != "success_rate" || one.during || one.after || !covers_client || !is_goal(one)) continue;
-    const double least = read_metric_bound(MetricUnit::percent, one.at_least.value_or("100%")).value_or(1);
-    highest = std::max(highest.value_or(0), least);
-  }
+  for (const Expectation& one : expectations)
+    if (!one.of || one.of->group == client.name) highest = std::max(highest, least_success(one));
   return highest.value_or(1);
 }
 
@@ -73,33 +77,29 @@ double accepted_failures(const Scenario& scenario) {
   return 1 - strictest.value_or(1);
 }
 
+bool describes_only_original(const Expectation& expectation) {
+  return !is_goal(expectation) || (!expectation.variant.empty() && !expectation.goal);
+}
+
+std::vector<int> common_success_goals(const std::vector<Expectation>& expectations) {
+  std::vector<int> lines;
+  for (auto one = expectations.begin(); one != expectations.end(); ++one) {
+    const std::optional<double> least = least_success(*one);
+    const auto prevails = [&](const Expectation& other) {
+      return other.of == one->of &&
+             (least_success(other) > least || (least_success(other) == least && other.line < one->line));
+    };
+    if (least && *least < 1 && describes_only_original(*one) && std::ranges::none_of(expectations, prevails))
+      lines.push_back(one->line);
+  }
+  return lines;
+}
+
 bool is_changed(const Scenario& scenario) {
-  if (!scenario.overrides.empty()) return true;
+  if (!scenario.overrides.empty() || (!scenario.result.texts.empty() && !has_words(scenario.result))) return true;
   if (scenario.name == scenario.path) return false;
   const auto stored = read_scenario_text(scenario.name);
   return stored && stored->text != scenario.source;
-}
-
-RunResult without_demonstrations(const Scenario& scenario, RunResult result) {
-  if (!result.programs.empty()) return result;
-  std::erase_if(result.expectations, [&](const ExpectationFinding& found) {
-    return std::ranges::none_of(scenario.expectations, [&](const Expectation& one) {
-      return one.line == found.line && claim_text(one) == found.claim && is_goal(one) &&
-             (one.variant.empty() || one.goal);
-    });
-  });
-  std::erase_if(result.findings, [&](const RunFinding& finding) {
-    const auto is_its_source = [&](const ExpectationFinding& one) {
-      return one.claim == finding.evidence && one.finding.verdict == Verdict::failed;
-    };
-    return finding.kind == Harm::missed_expectation && std::ranges::none_of(result.expectations, is_its_source);
-  });
-  result.compared.clear();
-  return result;
-}
-
-RunResult as_judged(const Scenario& scenario, RunResult result) {
-  return is_changed(scenario) ? without_demonstrations(scenario, std::move(result)) : std::move(result);
 }
 
 }  // namespace orrery

@@ -1,8 +1,7 @@
 // A goal is an expectation that the owner of a system wants to hold. The other expectations are demonstrations: they
-// pin the story of an example. Exit codes judge both, but colours and headlines follow only the goals.
+// pin the story of an example. The verdict judges both. editing/changed_example.h takes demonstrations out of a text.
 #pragma once
 
-#include "run/result.h"
 #include "scenario/scenario.h"
 
 namespace orrery {
@@ -16,14 +15,13 @@ bool demonstrates_harm(const Expectation& expectation);
 // that the variants have one standard.
 double accepted_failures(const Scenario& scenario);
 
-// Whether it has overrides, or is an edited copy of a scenario of the library.
-bool is_changed(const Scenario& scenario);
+// A demonstration, or an inferred goal of one variant. After a change, such a goal would make its variant look worse
+// than one that does worse and lacks it.
+bool describes_only_original(const Expectation& expectation);
+// The lines of the goals of single variants on which accepted_failures() rests, given the expectations of all variants.
+std::vector<int> common_success_goals(const std::vector<Expectation>& expectations);
 
-// The result without the demonstrations and their findings. An inferred goal of one variant goes too: it would make
-// that variant look worse than one that does worse and lacks it. A program must meet all expectations, so its run keeps
-// them.
-RunResult without_demonstrations(const Scenario& scenario, RunResult result);
-// The same if the scenario is changed, and otherwise the whole result.
-RunResult as_judged(const Scenario& scenario, RunResult result);
+// Whether it has overrides, is an edited copy of a scenario of the library, or has a `result` without words.
+bool is_changed(const Scenario& scenario);
 
 }  // namespace orrery

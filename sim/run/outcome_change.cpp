@@ -63,10 +63,19 @@ class CostComparison {
       has_better |= trend == Trend::better && (net < 0 || !counts_requests(cost_) || pair.before.by_chance > 0);
       has_worse |= trend == Trend::worse;
     }
-    return has_better == has_worse ? Trend::neutral : has_worse ? Trend::worse : Trend::better;
+    if (has_better == has_worse) return Trend::neutral;
+    const Trend trend = has_worse ? Trend::worse : Trend::better;
+    return !counts_requests(cost_) || has_total_moved(trend) ? trend : Trend::neutral;
   }
 
  private:
+  // The same failures can be blamed on other faults. Only runs of one length can be compared by their shares.
+  bool has_total_moved(Trend trend) const {
+    const double change = before_.length == after_.length ? after_.level(cost_) - before_.level(cost_)
+                                                          : after_[cost_] - before_[cost_];
+    return change != 0 && direction_of(change) == trend;
+  }
+
   double chance_in(const RunOutcome& outcome) const {
     double sum = 0;
     for (const CostPart& part : outcome.parts)

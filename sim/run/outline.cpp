@@ -3,16 +3,19 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 
 #include "core/check.h"
+#include "findings/text.h"
 #include "patterns/registry.h"
 #include "run/expectation_text.h"
 #include "run/expectations.h"
 #include "run/phases.h"
 #include "run/text_table.h"
 #include "scenario/expectations/warm_up.h"
+#include "text/percent.h"
 
 namespace orrery {
 
@@ -86,13 +89,34 @@ std::optional<Sentence> variant_sentence(const Scenario& scenario) {
   return figures_only(figures, false, FaultNames({&scenario, 1}));
 }
 
+// A sentence about the period after one fault says nothing of the harm that another fault does beyond that period.
+bool omits_harm(const Sentence& sentence, const RunResult& result) {
+  std::set<std::string> named;
+  Instant covered;
+  for (const Expectation& figure : sentence.figures) {
+    if (!figure.variant.empty() && figure.variant != result.variant) continue;
+    if (!figure.during || !figure.during->end.fault.empty()) return false;
+    if (!figure.during->begin.fault.empty()) named.insert(figure.during->begin.fault);
+    covered = std::max(covered, Instant::at(figure.during->end.offset));
+  }
+  return !named.empty() && std::ranges::any_of(result.findings, [&](const RunFinding& one) {
+    return is_notable(one) && !one.episodes.empty() && one.episodes.back().last > covered &&
+           std::ranges::any_of(one.faults, [&](const std::string& fault) { return !named.contains(fault); });
+  });
+}
+
 // The author's prose describes the scenario as written, and only its expectations vouch for it. A user who overrides
 // `result` has written the sentence for the changed run.
-bool supports_claims(const RunResult& result) {
+bool supports_claims(const Sentence& sentence, const RunResult& result) {
   const bool is_as_written =
       result.overrides.empty() || std::any_of(result.overrides.begin(), result.overrides.end(),
                                               [](const auto& set) { return set.first == "result"; });
-  return is_as_written && result.end >= result.planned_end && verdict_of(result) == Verdict::held;
+  return has_words(sentence) && is_as_written && result.end >= result.planned_end && passes(verdict_of(result)) &&
+         !omits_harm(sentence, result);
+}
+
+bool supports_claims(const Sentence& sentence, std::span<const RunResult> results) {
+  return std::ranges::all_of(results, [&](const RunResult& one) { return supports_claims(sentence, one); });
 }
 
 // "Success rate of browser from 12 s to 30 s: 2% (without-breaker) and 100% (with-breaker)."
@@ -156,13 +180,23 @@ std::string spoken_figure(MetricUnit unit, double figure) {
     case MetricUnit::percent: {
       const double percent = 100 * figure;
       if (percent > 0 && percent < 0.01) return "less than 0.01%";
-      if (percent > 99) return short_number(std::floor(percent * 10 + 1e-9) / 10, 1) + "%";
-      return short_number(percent, percent < 1 ? 2 : percent < 10 ? 1 : 0) + "%";
+      return trimmed_percent(figure, percent < 1 ? 2 : percent < 10 || percent > 99 ? 1 : 0);
     }
     case MetricUnit::rate: return short_number(figure, figure < 10 ? 1 : 0) + " per second";
     case MetricUnit::ratio: return short_number(figure, 2);
     default: return figure_text(unit, figure);
   }
+}
+
+bool has_words(const Sentence& sentence) {
+  return std::ranges::any_of(
+      sentence.texts, [](const std::string& text) { return text.find_first_not_of(" ,;.\n") != std::string::npos; });
+}
+
+std::string findings_instead_of(const Sentence& written, const RunResult& result) {
+  const bool is_news = written.texts.empty() || verdict_of(result) == Verdict::failed ||
+                       (!supports_claims(written, result) && std::ranges::any_of(result.findings, is_notable));
+  return is_news ? summary_text(result.findings) : "";
 }
 
 Outline outline_of(std::span<const Scenario> scenarios) {
@@ -207,7 +241,7 @@ std::string sentence_text(const Sentence& written, std::span<const RunResult> re
                           const FaultNames& faults) {
   const bool names_variants = std::any_of(written.figures.begin(), written.figures.end(),
                                           [](const Expectation& figure) { return !figure.variant.empty(); });
-  const Sentence sentence = other_checks_held && std::all_of(results.begin(), results.end(), supports_claims)
+  const Sentence sentence = other_checks_held && supports_claims(written, results)
                                 ? written
                                 : figures_only(written.figures, names_variants && results.size() > 1, faults);
   if (sentence.texts.empty()) return {};
@@ -216,7 +250,7 @@ std::string sentence_text(const Sentence& written, std::span<const RunResult> re
 }
 
 std::string joined_sentence_text(const Sentence& sentence, std::span<const RunResult> alone) {
-  if (!std::all_of(alone.begin(), alone.end(), supports_claims)) return {};
+  if (!supports_claims(sentence, alone)) return {};
   RunResult joined;
   std::map<std::string, std::size_t> taken;  // figures, by variant
   for (const Expectation& figure : sentence.figures) {
@@ -275,6 +309,8 @@ void OutlineQueries::report(RunResult& result, const Metrics& metrics, std::size
     if (asked.query) found.figure = metrics.figure(first_query + *asked.query);
     if (asked.query) found.left_out = metrics.left_out(first_query + *asked.query);
     if (asked.query) found.range = metrics.range(first_query + *asked.query);
+    if (asked.query && queries_[*asked.query].metric->omits_failures)
+      found.range_with_failures = metrics.range_with_failures(first_query + *asked.query);
     if (asked.keeps_buckets && found.figure) found.buckets = metrics.histogram(first_query + *asked.query).buckets();
     return found;
   };

@@ -29,9 +29,15 @@ std::string spoken_figure(MetricUnit unit, double figure);
 // Of variants that are run together, or of one scenario alone.
 Outline outline_of(std::span<const Scenario> scenarios);
 
+// Whether it has more than figures and punctuation.
+bool has_words(const Sentence& sentence);
+// The findings in a sentence or two, if they tell this run better than the scenario's `result` does; otherwise empty.
+std::string findings_instead_of(const Sentence& written, const RunResult& result);
+
 // The sentence with its figures, without a newline. A figure of no variant in particular is told of each. Where one was
 // not measured the sentence says that instead.
-// If a run was changed or cut short, or any check did not hold, the text has the figures only and none of the claims.
+// The text has the figures only, and none of the claims, if a run was changed or cut short, if a check did not hold, or if
+// a fault that the sentence does not cover did harm.
 // `other_checks_held` covers what `results` cannot show: comparisons between variants, and other seeds.
 std::string sentence_text(const Sentence& written, std::span<const RunResult> results, bool other_checks_held = true,
                           const FaultNames& faults = {});

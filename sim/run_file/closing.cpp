@@ -5,8 +5,6 @@
 
 #include "core/recoverable_checks.h"
 #include "run/comparisons.h"
-#include "findings/text.h"
-#include "run/goals.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
 
@@ -50,11 +48,9 @@ std::string closing_sentence(const RunFile& file, const Scenario& scenario, std:
   const RecoverableChecks recoverable;
   const auto result = result_alone(file, scenario.result);
   if (!result) return {};
-  // An author's sentence describes the run as written, and only its expectations vouch for it.
-  if (scenario.result.texts.empty() || verdict_of(*result) == Verdict::failed) {
-    std::string summary = summary_text(as_judged(scenario, *result).findings);
-    if (!summary.empty() || scenario.result.texts.empty()) return summary;
-  }
+  if (std::string found = findings_instead_of(scenario.result, *result);
+      !found.empty() || scenario.result.texts.empty())
+    return found;
   std::vector<RunResult> all{*result};
   const auto origin_of = [](const RunFile& run) {
     return std::tie(run.head().source, run.head().seed, run.head().overrides);

@@ -1,22 +1,24 @@
 #include "screens/batch.h"
 
 #include <algorithm>
+#include <array>
+#include <tuple>
 
 #include <fmt/format.h>
 
 #include "editing/branch_scenario.h"
 #include "patterns/registry.h"
-#include "run/badge.h"
 #include "run/bottleneck.h"
+#include "run/checks.h"
 #include "run/comparisons.h"
 #include "run/expectation_text.h"
-#include "run/goals.h"
 #include "run/harm_tally.h"
 #include "run/idle_faults.h"
 #include "run/report_data.h"
 #include "run/report_end.h"
 #include "run/run.h"
 #include "run/seed_summary.h"
+#include "screens/words.h"
 
 namespace orrery::screens {
 
@@ -49,18 +51,17 @@ Part figure_table(const Outline& outline, const std::vector<RunResult>& results)
 std::vector<std::string> seed_notes(const Outline& outline, const std::vector<RunResult>& results) {
   std::vector<std::string> notes;
   for (const RunResult& result : results)
-    if (const auto checks = findings_of({&result, 1}, {}); checks.front().verdict != Verdict::held)
+    if (const auto checks = findings_of({&result, 1}, {}); !passes(checks.front().verdict))
       notes.push_back(fmt::format("Seed {}: {}", result.seed, outline.faults.claim(checks.at(1).figure)));
   if (notes.empty() && !results.empty() && expects_nothing(results.front())) {
     LowestSuccess success;
     for (const RunResult& result : results) success.add(result);
     notes.push_back("The scenario sets no expectations" + success.clause());
   }
-  for (const RunResult& result : results)
-    if (has_idle_nemesis(result)) notes.push_back(fmt::format("Seed {}: {}", result.seed, kIdleNemesis));
   std::map<std::string, std::size_t> idle_seeds;
   for (const RunResult& result : results)
-    for (const FaultFinding& fault : idle_faults(result)) ++idle_seeds[idle_fault_text(fault)];
+    for (const Check& check : checks_of(result))
+      if (check.subject == Check::Subject::fault) ++idle_seeds[check.name + " was not tested: " + check.figure];
   for (const auto& [words, seeds] : idle_seeds)
     notes.push_back(fmt::format("At {} of {} seeds, {}", seeds, results.size(), words));
   if (const std::string words = unmodelled_text(results, {}); !words.empty()) notes.push_back(words);
@@ -74,6 +75,7 @@ void Batch::search() {
   const auto loaded = load_scenario_text(source.scenario_text(), source.load_options());
   scenario_ = loaded ? std::optional(*loaded) : std::nullopt;
   results_.clear();
+  badges_.clear();
   errors_.clear();
   summary_.clear();
   start({.command = StartJob::Command::seeds, .runs = kBatchSeeds});
@@ -85,7 +87,7 @@ void Batch::read_progress(const Json& line) {
   if (line.contains("error"))
     errors_[seed] = text_in(line, "error");
   else if (auto result = result_from_json(line))
-    results_.insert_or_assign(seed, as_judged(*scenario_, *std::move(result)));
+    badges_[seed] = badge_of(*scenario_, results_[seed] = *std::move(result));
   else
     errors_[seed] = result.error();
   set_share(results_.size() + errors_.size(), kBatchSeeds);
@@ -97,9 +99,10 @@ void Batch::read_report(const Json& /*report*/) {
   std::vector<RunResult> results;
   HarmTally harms;
   for (const auto& [seed, result] : results_) harms.add({}, results.emplace_back(result));
-  damage_ = harms.damage_clause();
   if (Part table = figure_table(outline, results); table.parts.size() > 1) summary_.push_back(std::move(table));
   for (const std::string& phrase : harms.phrases()) add_text(summary_, "Finding: " + phrase);
+  if (const std::string line = HarmNames(results).accept_line(); !line.empty())
+    add_text(summary_, fmt::format("{} {}", word("acceptHint"), line));
   std::vector<std::string> notes;
   notes.reserve(errors_.size());
   for (const auto& [seed, why] : errors_) notes.push_back(fmt::format("Seed {}: {}", seed, why));
@@ -127,9 +130,22 @@ Parts Batch::introduction() {
   return parts;
 }
 
-std::size_t Batch::seeds_held() const {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(results_, [](const auto& one) { return verdict_of(one.second) == Verdict::held; }));
+std::string Batch::lead_text() const {
+  const std::size_t done = results_.size() + errors_.size();
+  if (done == 0) return "No seed has ended yet";
+  std::map<Verdict, std::size_t> seeds;
+  HarmNames harms;
+  for (const auto& [seed, result] : results_) {
+    ++seeds[verdict_of(result)];
+    harms.add(result);
+  }
+  const std::size_t passed = seeds[Verdict::held] + seeds[Verdict::unchecked];
+  std::string words = seeds[Verdict::unchecked] == done
+                          ? fmt::format("Nothing was checked at {} seeds", done)
+                          : fmt::format("{} at {} of {} seeds", seeds[Verdict::unchecked] > 0 ? "Passed" : "Held", passed, done);
+  if (state() != State::complete) return words + " so far";
+  if (seeds[Verdict::undecided] > 0) words += fmt::format(", undecided at {}", seeds[Verdict::undecided]);
+  return passed > 0 ? words + harms.accepted_clause() : words;
 }
 
 std::string Batch::status() const {
@@ -144,9 +160,14 @@ Part Batch::seed_cell(std::uint64_t seed) {
   Part cell{.type = Part::Type::cell, .id = fmt::format("seed/{}", seed), .tip = name};
   if (const auto result = results_.find(seed); result != results_.end()) {
     const Verdict verdict = verdict_of(result->second);
-    cell.text = verdict == Verdict::held ? "✓" : verdict == Verdict::failed ? "×" : "?";
-    cell.shade = verdict == Verdict::held ? Shade::good : verdict == Verdict::failed ? Shade::severe : Shade::warning;
-    cell.tip += fmt::format(": {}", verdict_text(verdict));
+    const Badge& badge = badges_.at(seed);
+    // Of a run that passes, by its light. A tick is only for a green run.
+    constexpr std::array<std::pair<const char*, Shade>, 3> kMarks{
+        {{"✓", Shade::good}, {"~", Shade::warning}, {"!", Shade::bad}}};
+    std::tie(cell.text, cell.shade) = kMarks.at(static_cast<std::size_t>(badge.light));
+    if (verdict == Verdict::undecided) cell.text = "?";
+    if (verdict == Verdict::failed) std::tie(cell.text, cell.shade) = std::pair("×", Shade::severe);
+    cell.tip += fmt::format(": {}. {}", verdict_text(verdict), badge.text);
   } else if (errors_.contains(seed)) {
     cell.text = "×";
     cell.shade = Shade::severe;
@@ -163,17 +184,14 @@ Part Batch::seed_cell(std::uint64_t seed) {
 }
 
 Parts Batch::body() {
-  const std::size_t done = results_.size() + errors_.size();
   Parts parts = introduction();
-  parts.push_back({.type = Part::Type::lead,
-                   .text = done == 0 ? "No seed has ended yet"
-                                     : fmt::format("Held at {} of {} seeds{}", seeds_held(), done,
-                                                   state() == State::complete ? damage_ : " so far")});
+  parts.push_back({.type = Part::Type::lead, .text = lead_text()});
   parts.push_back(group(Part::Type::map, {}, "Seeds", "seeds"));
   for (std::uint64_t first = 1; first <= kBatchSeeds; first += kSeedsInRow) {
     Part& row = parts.back().parts.emplace_back(group(Part::Type::row, {}, std::to_string(first)));
     for (std::uint64_t seed = first; seed < first + kSeedsInRow; ++seed) row.parts.push_back(seed_cell(seed));
   }
+  add_text(parts, "✓ no harm   ~ slight harm   ! accepted harm   ? undecided   × failed", Shade::quiet);
   parts.insert(parts.end(), summary_.begin(), summary_.end());
   return parts;
 }

@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "run/result.h"
+#include "run/badge.h"
 #include "screens/search_screen.h"
 
 namespace orrery::screens {
@@ -24,14 +24,14 @@ class Batch final : public SearchScreen {
   bool starts_when_opened() const override { return false; }
 
   Part seed_cell(std::uint64_t seed);
-  std::size_t seeds_held() const;
+  std::string lead_text() const;
 
   const bool has_experiments_;
   std::optional<Scenario> scenario_;
   std::map<std::uint64_t, RunResult> results_;  // by seed
+  std::map<std::uint64_t, Badge> badges_;
   std::map<std::uint64_t, std::string> errors_;
   Parts summary_;
-  std::string damage_;
 };
 
 }  // namespace orrery::screens

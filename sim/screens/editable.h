@@ -69,6 +69,8 @@ class Editable {
   virtual ~Editable() = default;
 
   virtual const std::string& text() const = 0;
+  // An edited text with whatever must accompany the edit.
+  virtual std::string completed(const std::string& edited) const { return edited; }
   // What the user could do next, in a sentence or two.
   virtual std::string next_step() const = 0;
   // At least one.

@@ -7,6 +7,7 @@
 
 #include "builder/placements.h"
 #include "builder/tiles.h"
+#include "editing/changed_example.h"
 
 namespace orrery::screens {
 
@@ -50,6 +51,10 @@ class EditableScenario final : public Editable {
 
   const std::string& text() const override { return system_.text(); }
   const std::vector<Item>& items() const override { return items_; }
+
+  std::string completed(const std::string& edited) const override {
+    return gui::withOriginalSetAside(system_.with(edited).source());
+  }
 
   std::string next_step() const override {
     const auto has = [&](PartType type) { return std::ranges::count(parts_, type, &gui::ScenarioPart::type) > 0; };

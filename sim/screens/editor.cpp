@@ -202,7 +202,8 @@ void Editor::take(const Changed& changed, std::optional<gui::Vec2> at) {
   say(changed->note);
   if (changed->text == document_->text()) return;
   change_ = *changed;
-  change_->text = gui::withCardsKept(document_->text(), changed->text, cards_, at).value_or(changed->text);
+  change_->text =
+      document_->completed(gui::withCardsKept(document_->text(), changed->text, cards_, at).value_or(changed->text));
   next_text_ = change_->text;
   next_item_ = changed->item;
 }

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "editing/branch_scenario.h"
+#include "editing/changed_example.h"
 #include "input/input_report.h"
 #include "presentation/cards/phrases.h"
 #include "scenario/document/yaml_nodes.h"
@@ -33,8 +34,9 @@ std::string expectations_text(const std::string& text) {
 // They describe the scripted run, and nearly any further fault breaks them.
 bool has_shipped_expectations(const Source& source) {
   const auto shipped = read_scenario_text(source.name);
-  return shipped && shipped->name != shipped->path &&
-         expectations_text(shipped->text) == expectations_text(source.text);
+  if (!shipped || shipped->name == shipped->path) return false;
+  const std::string own = expectations_text(source.text);
+  return own == expectations_text(shipped->text) || own == expectations_text(gui::withOriginalTakenOut(*shipped));
 }
 
 const Json& shrunk_finding(const Json& report) {
@@ -107,8 +109,7 @@ Parts RandomFaults::found_failure() {
                    "✗ {}, {}", faults == 0 ? "Without any fault" : "With " + counted_noun(faults, "fault"), headline),
                .shade = Shade::bad},
               text(text_in(finding, "text"))};
-  if (flag_in(finding, "expected")) parts.push_back(text("The original scenario expects this violation."));
-  OpenCopy copy{.source = {searched().written.name, text_in(example, "scenario_text"), "", seed},
+  OpenCopy copy{.source = {searched().written.name, gui::withOriginalKept(text_in(example, "scenario_text")), "", seed},
                 .name = "Found: " + headline,
                 .violation = Instant::nanoseconds(static_cast<std::int64_t>(count_in(finding, "time_ns"))),
                 .record = RecordId{count_in(finding, "record")}};

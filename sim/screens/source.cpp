@@ -1,6 +1,7 @@
 #include "screens/source.h"
 
 #include "editing/branch_scenario.h"
+#include "editing/changed_example.h"
 
 namespace orrery::screens {
 
@@ -17,7 +18,7 @@ tl::expected<Source, std::string> changed_source(const ShownRun& run, const move
   if (!text) text = moves::with_overrides(run.as_run.scenario_text(), run.as_run.load_options(overrides));
   if (text && changed.seed) text = gui::withSeed(*text, *changed.seed);
   if (!text) return tl::unexpected(text.error());
-  changed.text = *text;
+  changed.text = gui::withOriginalSetAside(scenario_text_as(*text, changed.name));
   changed.overrides.clear();
   return changed;
 }

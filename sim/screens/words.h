@@ -19,6 +19,10 @@ inline constexpr Word kWords[] = {
     {"challengesTip", "Make a system survive within a budget"},
     {"importTip", "Draft a scenario from OpenTelemetry, Jaeger or Zipkin traces"},
     {"runsTip", "List the variants and your changed runs"},
+    {"acceptHint", "To tolerate this harm, put this line in the scenario:"},
+    {"setAside",
+     "You have changed this example, so the checks that describe only the original were taken out of its text. A "
+     "comment at its end lists them."},
     {"verdictTip", "Show the run's findings and expectations"},
     {"editTip", "Add, change or remove the parts of the system, or edit its YAML"},
     {"analyseTip", "Find remedies and weak points, and try random faults and many seeds"},

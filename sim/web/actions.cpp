@@ -6,6 +6,7 @@
 #include "editing/admin_commands.h"
 #include "editing/branch_scenario.h"
 #include "editing/breaks.h"
+#include "editing/changed_example.h"
 #include "web/open_run.h"
 
 namespace orrery::web {
@@ -100,7 +101,8 @@ Json on_act(const Json& request) {
   run_file::Head head = file.head();
   for (const std::string& change : gui::overridesOfAction(file, command.settings, command.faults, at))
     head.overrides.push_back(required(parse_override(change).map_error(&Diagnostic::str)));
-  const std::string text = required(gui::scenarioOfBranch(head));
+  const std::string text =
+      gui::withOriginalSetAside(scenario_text_as(required(gui::scenarioOfBranch(head)), head.scenario));
   const auto loaded = load_scenario_text(scenario_text_as(text, head.scenario), {head.variant, {}});
   if (!loaded) throw std::runtime_error(loaded.error().front().text);
   return {{"text", text}, {"label", command.label}, {"at", at.nanoseconds()}};

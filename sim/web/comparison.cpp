@@ -36,7 +36,7 @@ Json comparison_json(const Json& request, const std::string& shown_path) {
     return true;
   }));
   found.chart.isAfterSolid = after == shown_path;
-  return {{"verdict", found.figures.verdict},
+  return {{"conclusion", found.figures.conclusion},
           {"trend", gui::trendWord(found.figures.trend)},
           {"mainChanges", found.mainChanges()},
           {"changes", found.changes},

@@ -7,6 +7,7 @@
 
 #include "editing/branch_scenario.h"
 #include "editing/card_places.h"
+#include "editing/changed_example.h"
 #include "editing/completion.h"
 #include "editing/knob_scale.h"
 #include "editing/knob_values.h"
@@ -119,7 +120,10 @@ Scenario scenario_of(const Json& request) {
 
 Json on_read(const Json& request) { return {{"text", text_of(request).text}}; }
 
-Json on_check(const Json& request) {
+// The answer is about its `text`, which the page then takes over.
+Json on_check(const Json& given) {
+  Json request = given;
+  request["text"] = gui::withOriginalSetAside(text_of(given));
   const auto scenario = load(request);
   if (!scenario) return {{"problems", problems_json(scenario.error())}};
   Json variants = Json::array(), knobs = Json::array();
@@ -133,7 +137,7 @@ Json on_check(const Json& request) {
                      {"knobs", std::move(knobs)},
                      {"load", level.amount},
                      {"loadText", level.text}};
-  return {{"problems", problems_json(scenario->warnings)}, {"outline", outline}};
+  return {{"problems", problems_json(scenario->warnings)}, {"outline", outline}, {"text", request["text"]}};
 }
 
 Json on_complete(const Json& request) {
@@ -148,8 +152,9 @@ Json on_edit(const Json& request) {
   if (request.contains("places"))
     return {{"text", required(gui::withPlaces(text_of(request).text, request["places"].get<CardPlaces>()))}};
   const Scenario scenario = scenario_of(request);
-  if (request.contains("factor")) return {{"text", required(gui::withLoadScaled(scenario, request.at("factor")))}};
-  return {{"text", required(with_knob(scenario, request.at("path"), request.at("value")))}};
+  const EditedText text = request.contains("factor") ? gui::withLoadScaled(scenario, request.at("factor"))
+                                                     : with_knob(scenario, request.at("path"), request.at("value"));
+  return {{"text", gui::withOriginalSetAside(scenario_text_as(required(text), scenario.name))}};
 }
 
 }  // namespace orrery::web

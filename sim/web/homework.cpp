@@ -86,7 +86,7 @@ Json on_program(const Json& request) {
     if (note.text.starts_with(kPrinted))
       prints.push_back(
           {{"time", note.time.nanoseconds()}, {"node", note.who}, {"text", note.text.substr(kPrinted.size())}});
-  return {{"reason", verdict_of(result) == Verdict::held ? "" : exercise::failure_reason(result, false)},
+  return {{"reason", exercise::failure_reason(result, false)},
           {"at", first_violation_time(result)},
           {"warnings", program_warnings_text(result)},
           {"prints", std::move(prints)}};

@@ -5,6 +5,7 @@
 
 #include "commands/common/loading.h"
 #include "core/value_text.h"
+#include "editing/changed_example.h"
 #include "kit/program_binding.h"
 #include "patterns/registry.h"
 #include "presentation/cards/phrases.h"
@@ -12,9 +13,9 @@
 #include "presentation/request_trace.h"
 #include "run/badge.h"
 #include "run/bottleneck.h"
+#include "run/checks.h"
 #include "run/comparisons.h"
 #include "run/expectation_text.h"
-#include "run/goals.h"
 #include "run/launch.h"
 #include "run/report_data.h"
 #include "run/report_end.h"
@@ -92,7 +93,7 @@ Json on_run(const Json& request) {
     return result;
   });
   if (!outcome) throw std::runtime_error(outcome.error().text);
-  return {{"result", to_json(*outcome)}, {"verdict", verdict_text(verdict_of(as_judged(scenario, *outcome)))}};
+  return {{"result", to_json(*outcome)}, {"verdict", verdict_text(verdict_of(*outcome))}};
 }
 
 // `results` has that of the request's variant, then those of the other variants that have run.
@@ -101,21 +102,17 @@ Json on_verdict(const Json& request) {
   const Outline outline = outline_of({&scenario, 1});
   const std::vector<RunResult> results = results_of(request);
   const std::string consequence = consequence_of(request, {scenario, results.at(0)});
-  const bool is_after_change = is_changed(scenario) || !consequence.empty();
 
-  const std::vector own{
-      outline.faults.reworded(is_after_change ? without_demonstrations(scenario, results[0]) : results[0])};
-  const auto comparisons =
-      is_after_change ? std::vector<ExpectationFinding>() : find_comparisons({&scenario, 1}, results);
+  const std::vector own{outline.faults.reworded(results[0])};
+  // A comparison has no figures until the other variant has run.
+  const auto comparisons = results.size() < scenario.variants.size() ? std::vector<ExpectationFinding>()
+                                                                     : find_comparisons({&scenario, 1}, results);
   RunResult checked = results[0];
-  // A comparison is undecided until the other variant has run.
-  std::ranges::copy_if(comparisons, std::back_inserter(checked.expectations),
-                       [](const ExpectationFinding& one) { return one.finding.verdict == Verdict::failed; });
-  const Badge badge = badge_of(scenario, checked, is_after_change);
-  // The prose of a `result` is about the scenario as it was written, so a changed one gets only the figures.
-  const bool has_prose =
-      !is_after_change && all_held(find_comparisons(required(cli::load_each(text_of(request), {}, {})), results));
-  std::string sentence = has_prose ? joined_sentence_text(scenario.result, results) : "";
+  checked.expectations.insert(checked.expectations.end(), comparisons.begin(), comparisons.end());
+  const Badge badge = badge_of(scenario, checked);
+  const bool has_prose = all_held(find_comparisons(required(cli::load_each(text_of(request), {}, {})), results));
+  std::string sentence = scenario.result.texts.empty() ? "" : findings_instead_of(scenario.result, results[0]);
+  if (sentence.empty() && has_prose) sentence = joined_sentence_text(scenario.result, results);
   if (sentence.empty()) sentence = sentence_text(outline.sentence, own, has_prose, outline.faults);
   const std::vector<Finding> findings = findings_of(own, comparisons);
   Json checks = Json::array();
@@ -127,7 +124,9 @@ Json on_verdict(const Json& request) {
           {"consequence", consequence},
           {"hasHarm", has_harm(scenario, results[0])},
           {"hasRequests", gui::requestNear(shown_run().file, RecordId{1}, std::nullopt).has_value()},
-          {"badge", {{"light", static_cast<int>(badge.light)}, {"text", badge.text}, {"note", badge.note}}},
+          {"badge", {{"light", static_cast<int>(badge.light)}, {"text", badge.text}}},
+          {"acceptLine", HarmNames(own).accept_line()},
+          {"isSetAside", gui::hasOriginalSetAside(scenario.source)},
           {"data", load_text(own, {}) + data_text(own, DataDetail::brief, {}) + unmodelled_text(own, {})}};
 }
 

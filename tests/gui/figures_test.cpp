@@ -7,7 +7,9 @@
 #include "views/build/timeline_layer.h"
 #include "views/common/look.h"
 #include "views/common/verdict_button.h"
+#include "views/editor/code_edit.h"
 #include "views/editor/editor_desk.h"
+#include "views/editor/scenario_editor.h"
 
 namespace orrery::gui {
 namespace {
@@ -32,7 +34,7 @@ TEST_CASE("a long verdict is wrapped, and every control of the top bar stays in 
   }
 }
 
-TEST_CASE("the chart of a changed run sets a demonstration aside, as the badge does", "[slow]") {
+TEST_CASE("the chart and the text of a changed example lack its demonstration", "[slow]") {
   GalleryWindow one;
   one.window.runScenario({"ambassador/retry-storm", 1, "no-budget", {"system.ambassador.calls.backend.timeout=2s"}});
   REQUIRE(one.settles());
@@ -40,8 +42,31 @@ TEST_CASE("the chart of a changed run sets a demonstration aside, as the badge d
   REQUIRE(one.settles());
   QStringList labels;
   for (const TimelineLayer::Item& item : one.window.room()->findChild<TimelineLayer*>()->items()) labels << item.label;
-  CHECK(labels.filter("at most 40%").filter("set aside").size() == 1);
+  CHECK(labels.filter("at most 40%").isEmpty());
+  const QString text = one.window.desk().editor()->draft().text();
+  CHECK(text.section("# Changed example.", 1).contains("at_most: 40%"));
+  CHECK_FALSE(text.section("# Changed example.", 0, 0).contains("at_most: 40%"));
   CHECK(labels.filter("fails").isEmpty());
+}
+
+TEST_CASE("a typed change of an example keeps the cursor, and one Undo restores the original", "[slow]") {
+  GalleryWindow one;
+  one.window.runScenario({"circuit-breaker/first-trip", 1, {}, {}});
+  REQUIRE(one.settles());
+  ScenarioEditor& editor = *one.window.desk().editor();
+  const QString original = editor.draft().text();
+  REQUIRE(editor.code().find("workers: 1"));
+  editor.code().moveCursor(QTextCursor::EndOfLine);
+  editor.code().insertPlainText("0");
+  editor.run();
+  REQUIRE(one.settles());
+  CHECK(editor.draft().text().contains("# Changed example."));
+  CHECK(one.window.room()->scenarioText() == editor.draft().text());
+  editor.code().textCursor().insertText("0");
+  CHECK(editor.draft().text().contains("    workers: 100\n"));
+  editor.code().undo();
+  editor.code().undo();
+  CHECK(editor.draft().text() == original);
 }
 
 TEST_CASE("a batch and its runs keep the measure of the scene", "[slow]") {

@@ -44,6 +44,7 @@ expect: [{ invariants: nothing-lost }]
   CHECK(line.claim == "invariant “no lost writes”");
   CHECK(line.verdict == Verdict::failed);
   CHECK_THAT(line.figure, !Catch::Contains("nothing-lost"));
+  CHECK(expectationsOf(*session, run_file::scenario_of(session->file())).acceptLine == "accept: [lost writes at store]");
 }
 
 TEST_CASE("a failed expectation is seen in the top bar, and explained by a click or by V") {
@@ -60,7 +61,7 @@ TEST_CASE("a failed expectation is seen in the top bar, and explained by a click
   auto* button = window.room()->findChild<VerdictButton*>();
   REQUIRE(button != nullptr);
   CHECK(button->isVisible());
-  CHECK(button->text().startsWith("✗ 1 goal missed"));
+  CHECK(button->text().startsWith("✗ 2 expectations missed"));
   CHECK(button->toolTip().contains("(V)"));
   const auto opens = [&](auto act) {
     window.room()->bringToFront("stage");
@@ -68,7 +69,7 @@ TEST_CASE("a failed expectation is seen in the top bar, and explained by a click
     const auto* list = window.findChild<VerdictView*>();
     const QString told =
         list != nullptr && list->isVisible() ? list->findChild<QTextBrowser*>()->toPlainText() : QString();
-    return told.contains("Changed run") && told.contains("Leaderless time of server") &&
+    return told.contains("The run fails") && told.contains("Leaderless time of server") &&
            told.section("As expected", 0, 0).contains("Not as expected");
   };
   CHECK(opens([&] { button->click(); }));

@@ -1,5 +1,5 @@
-orrery_tests(outcome SOURCES actions_test.cpp comparison_test.cpp figures_test.cpp goals_test.cpp lights_test.cpp
-  LINKS orrery_editing)
+orrery_tests(outcome SOURCES actions_test.cpp changed_example_test.cpp comparison_test.cpp figures_test.cpp goals_test.cpp
+  lights_test.cpp LINKS orrery_editing)
 orrery_python_test("outcome: promises" promises_test.py)
 foreach(folder ${scenario_folders})
   orrery_test_part("outcome: the lights of ${folder} follow the outcome" outcome_tests lights ${folder}/)
@@ -8,3 +8,5 @@ endforeach()
 orrery_test_part("outcome: the lights of the starters follow the outcome" outcome_tests lights /first-)
 orrery_sampled_part("outcome: every action on a starter shows its consequence" outcome_tests actions /first- sweep)
 orrery_python_test("outcome: colours" colours_test.py)
+orrery_python_test("outcome: verdicts" verdict_test.py)
+orrery_python_test("outcome: exit codes" exit_codes_test.py)

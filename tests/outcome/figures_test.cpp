@@ -56,7 +56,7 @@ struct Screen {
   picture::Diagram chart;
 };
 
-std::string badgeText(const WatchedRun& run) { return badge_of(run.run.scenario, run.run.result, true).text; }
+std::string badgeText(const WatchedRun& run) { return badge_of(run.run.scenario, run.run.result).text; }
 
 std::string cardText(const scene::Card& card) {
   std::string text;
@@ -78,7 +78,7 @@ TEST_CASE("figures: a lost majority is red everywhere, and the figure covers bot
                                                        {"faults.two", "{ at: 4500ms, crash: leader of server }"}}}));
   const scene::Claim claim = after.claim();
   const Screen end(after, claim, claim.end);
-  CHECK(badge_of(after.run.scenario, after.run.result, true).light == Light::red);
+  CHECK(badge_of(after.run.scenario, after.run.result).light == Light::red);
   CHECK_THAT(scene::consequence_text(before.run, after.run, after.file, &claim),
              Contains("no leader") && Contains("majority") && Contains(end.large.value));
   CHECK_THAT(badgeText(after), Contains("no leader since 4.5 s"));

@@ -58,13 +58,23 @@ TEST_CASE("an outcome counts the failed and the unanswered requests of all clien
   CHECK(outcome.capacity == 6);
 }
 
-TEST_CASE("a missed demonstration is red only until the user changes the scenario") {
-  const auto [scenario, result] =
-      test::finished(two_clients("expect: [{ metric: success_rate, of: hasty, at_most: 40% }]").value());
-  CHECK(verdict_of(result) == Verdict::failed);
-  CHECK(badge_of(scenario, result, false).text == "✗ 1 expectation missed");
-  CHECK(badge_of(scenario, result, true).text == "✓ No request failed");
-  CHECK(badge_of(scenario, result, true).note.starts_with("Changed run: 1 expectation is set aside"));
+TEST_CASE("the badge follows the verdict, and says why") {
+  const auto check = [](const std::string& more, Verdict verdict, Light light) {
+    const auto [scenario, result] = test::finished(two_clients(more).value());
+    const Badge badge = badge_of(scenario, result);
+    INFO(more);
+    CHECK(verdict_of(result) == verdict);
+    CHECK(badge.light == light);
+    return badge.text;
+  };
+  const std::string outage = "faults: [{ during: 2s..4s, outage: web }]";
+  CHECK(check("", Verdict::unchecked, Light::green) == "✓ No request failed");
+  CHECK(check("expect: [success_rate of hasty <= 40%]", Verdict::failed, Light::red) == "✗ 1 expectation missed");
+  CHECK(check(outage, Verdict::failed, Light::red) == "✗ Does not pass: 40 requests failed");
+  CHECK(check(outage + "\naccept: [failed requests]", Verdict::held, Light::red) ==
+        "⚠ 40 requests failed; passes, with accepted failed requests at hasty and failed requests at patient");
+  CHECK(check("faults: [{ id: late, at: 20s, crash: web }]", Verdict::undecided, Light::amber) ==
+        "⚠ Undecided: the fault 'late' was not tested");
 }
 
 }  // namespace

@@ -1,9 +1,11 @@
 // The badges of shipped scenarios, for every variant and knob value.
 #include <fmt/format.h>
 
+#include "editing/changed_example.h"
 #include "findings/thresholds.h"
 #include "outcome/finished.h"
 #include "run/badge.h"
+#include "run/checks.h"
 #include "run/goals.h"
 #include "scenario/library.h"
 #include "support/test_part.h"
@@ -15,7 +17,7 @@ struct Lit {
   RunOutcome outcome;
   Light light;
   std::string text;
-  std::set<int> missed;  // the lines of goals
+  std::set<std::string> missed;  // the names of checks
 };
 
 // The metrics count failures without the findings, from which the outcome is made.
@@ -31,25 +33,33 @@ double failed_share(const RunResult& result) {
 
 Lit lit(const Scenario& scenario) {
   const RunResult result = test::finished(scenario).result;
-  const Badge badge = badge_of(scenario, result, is_changed(scenario));
+  const Badge badge = badge_of(scenario, result);
   std::string text = scenario.variant;
   for (const auto& [path, value] : scenario.overrides) text += fmt::format(" {}={}", path, value);
   text += ": " + badge.text;
   INFO(text);
   if (badge.light == Light::green) CHECK(failed_share(result) <= accepted_failures(scenario) + findings::kStartUpShare);
-  std::set<int> missed;
-  for (const ExpectationFinding& one : without_demonstrations(scenario, result).expectations)
-    if (one.finding.verdict != Verdict::held) missed.insert(one.line);
+  CHECK(badge.text.starts_with("✗") == (verdict_of(result) == Verdict::failed));
+  std::set<std::string> missed;
+  for (const Check& one : checks_of(result))
+    if (!passes(one.verdict)) missed.insert(one.name);
   return {run_outcome(scenario, result), badge.light, text, missed};
 }
 
 TEST_CASE("a stored result without findings is not green if its requests failed") {
   const Scenario scenario = test::loaded("circuit-breaker/first-trip");
   RunResult result = test::finished(scenario).result;
-  const Badge whole = badge_of(scenario, result, false);
+  const Badge whole = badge_of(scenario, result);
   result.findings.clear();
   CHECK(run_outcome(scenario, result)[Cost::failed] == 48);
-  CHECK(badge_of(scenario, result, false).light == whole.light);
+  CHECK(badge_of(scenario, result).light == whole.light);
+}
+
+// As the window and the page run it.
+tl::expected<Scenario, Diagnostics> changed(const std::string& name, const LoadOptions& options) {
+  ScenarioText source = read_scenario_text(name).value();
+  source.text = gui::withOriginalSetAside(source, options);
+  return load_scenario_text(source, options);
 }
 
 std::vector<Lit> all_lights(const std::string& name) {
@@ -60,7 +70,7 @@ std::vector<Lit> all_lights(const std::string& name) {
     for (const Knob& knob : first.knobs)
       for (const std::string& value : knob.values.empty() ? std::vector{knob.low, knob.high} : knob.values)
         // A knob need not fit every variant.
-        if (const auto turned = load_scenario(name, {variant.id, {{knob.path, value}}})) all.push_back(lit(*turned));
+        if (const auto turned = changed(name, {variant.id, {{knob.path, value}}})) all.push_back(lit(*turned));
   }
   return all;
 }
@@ -87,7 +97,7 @@ TEST_CASE("a better outcome never gets a worse light", "[.lights]") {
 
 TEST_CASE("the retry storm is red, and both of its cures are green (long)") {
   const auto light_of = [](const LoadOptions& options) {
-    return lit(test::loaded("ambassador/retry-storm", options)).light;
+    return lit(changed("ambassador/retry-storm", options).value()).light;
   };
   CHECK(light_of({"no-budget", {}}) == Light::red);
   CHECK(light_of({"budget", {}}) == Light::green);

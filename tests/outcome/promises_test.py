@@ -42,7 +42,7 @@ class Promises(ProgramTest):
         self.assertIn("1 of 3 nodes of server could work together, which is no majority", found["why"])
         self.assertEqual(run["outcome"]["light"], "red")
         self.assertIn("server has had no leader since 2 s", run["outcome"]["text"])
-        self.assertIn("server had no leader", self.orrery("run", "s.yaml", "--seeds", "1..2").stdout)
+        self.assertIn("server had no leader", self.orrery("run", "s.yaml", "--seeds", "1..2", codes=(1,)).stdout)
 
     def test_an_ordinary_failover_is_no_harm(self):
         for system, fault in ((RAFT, "crash: leader of server"), (RAFT, "isolate: leader of server"),
@@ -86,7 +86,7 @@ class Promises(ProgramTest):
                                         "store")):
             run = self.run_of(system, f"{{ at: 3s, {fault} }}")
             self.assertEqual((self.finding(run, "unavailable")["subject"], run["outcome"]["light"]), (subject, "amber"))
-            self.assertEqual(self.run_of(system, f"{{ at: 9s, {fault}, for: 2s }}")["outcome"]["light"], "green")
+            self.assertEqual(self.run_of(system, f"{{ at: 9s, {fault}, for: 2s, optional: true }}")["outcome"]["light"], "green")
         for fault in "crash: api-1", "stall: api":
             self.assertEqual(self.run_of(chain, f"{{ at: 3s, {fault} }}")["outcome"]["light"], "green", fault)
 
@@ -95,7 +95,7 @@ class Promises(ProgramTest):
         found = self.finding(run, "failed_requests")
         self.assertEqual((found["evidence"], found["amount"], found["promise"]),
                          ("interrupted_job_runs", 1, "job_runs"))
-        self.assertEqual(run["outcome"]["text"], "✗ billing left 1 job run unfinished")
+        self.assertEqual(run["outcome"]["text"], "✗ Does not pass: billing left 1 job run unfinished")
         # The released key includes job runs.
         self.assertEqual((run["outcome"]["job_runs"], run["outcome"]["failed"]), (1, 1))
 

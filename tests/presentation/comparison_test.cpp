@@ -103,8 +103,8 @@ TEST_CASE("comparison: the verdict agrees with the failures in the run files, in
   const ShopSettings many = errors(40), few = errors(5);
   const ShopPair pair(many, few);
   const auto before = failures(pair.before), after = failures(pair.after);
-  CHECK(pair.forward.figures.verdict == fmt::format("Better: failed requests fell from {} to {}.", before, after));
-  CHECK(pair.backward.figures.verdict == fmt::format("Worse: failed requests rose from {} to {}.", after, before));
+  CHECK(pair.forward.figures.conclusion == fmt::format("Better: failed requests fell from {} to {}.", before, after));
+  CHECK(pair.backward.figures.conclusion == fmt::format("Worse: failed requests rose from {} to {}.", after, before));
   CHECK(pair.figure("success_rate of users").trend == Trend::better);
   CHECK(pair.forward.figures.leading.size() <= 5);
   CHECK(pair.forward.figures.charted.value_or(Expectation()).subject == "success_rate");

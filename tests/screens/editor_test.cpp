@@ -120,6 +120,22 @@ TEST_CASE("a field keeps a refused value, and a renamed group keeps its form") {
   CHECK(desk.part("title").text == "api");
 }
 
+TEST_CASE("the accepted harms of a group follow its name, and go with it") {
+  EditorDesk desk{std::string(kShop) + R"(  bots: { kind: client, arrivals: constant rate=2/s, calls: { web: {} } }
+accept: [failed requests at users, failed requests at bots]
+variants:
+  - { id: other, set: { accept: [failed requests at users, lost writes] } }
+)"};
+  desk.editor.select({"users"});
+  desk.editor.enter("field/name", "requests", false);
+  REQUIRE(desk.has_changed());
+  CHECK_THAT(desk.text(), Catch::Contains("accept: [failed requests at requests, failed requests at bots]") &&
+                              Catch::Contains("accept: [failed requests at requests, lost writes]"));
+  const Editable& document = *desk.editor.document();
+  const std::string without = document.without(document.items().front()).value().text;
+  CHECK_THAT(without, Catch::Contains("accept: [failed requests at bots]") && Catch::Contains("accept: [lost writes]"));
+}
+
 TEST_CASE("a value that breaks the scenario is taken only when it is entered again") {
   EditorDesk desk{std::string(kShop) + "faults: [{ at: 1s, crash: web-12 }]\n"};
   desk.editor.open("group/web");

@@ -116,6 +116,37 @@ TEST_CASE("each seed of a batch has the verdict of the run that it opens", "[slo
              Catch::Contains("Held at " + std::to_string(held) + " of 100 seeds") && Catch::Contains("Median"));
 }
 
+TEST_CASE("a red run of a batch has no tick, whether it fails or its harm is accepted", "[slow]") {
+  const auto batch_of = [](const std::string& accept) {
+    FrontEnd one(R"(orrery: 1
+title: Lost majority
+run_for: 1s
+system:
+  server: { kind: raft, count: 3 }
+faults:
+  - { at: 500ms, crash: server-1 }
+  - { at: 500ms, crash: server-2 }
+)" + accept);
+    one.open(Analysis::Tab::batch);
+    one.click("Run 100 seeds");
+    one.finish_jobs();
+    std::set<std::pair<std::string, Shade>> marks;
+    for (int seed = 1; seed <= 100; ++seed) {
+      const Part cell = one.part("seed/" + std::to_string(seed));
+      marks.emplace(cell.text, cell.shade);
+    }
+    REQUIRE(marks.size() == 1);
+    return std::pair(*marks.begin(), one.words());
+  };
+  const auto [failed, failed_words] = batch_of("");
+  CHECK((failed.first == "×" && failed.second == Shade::severe));
+  CHECK_THAT(failed_words,
+             Catch::Contains("Held at 0 of 100 seeds") && Catch::Contains("accept: [leader outages at server]"));
+  const auto [accepted, accepted_words] = batch_of("accept: [leader outages]\n");
+  CHECK((accepted.first == "!" && accepted.second == Shade::bad));
+  CHECK_THAT(accepted_words, Catch::Contains("Held at 100 of 100 seeds, with accepted leader outages at server"));
+}
+
 TEST_CASE("the page says why it cannot vary settings") {
   FrontEnd one(kTwoInstances, Analysis::Use::page);
   one.open(Analysis::Tab::batch);

@@ -59,9 +59,9 @@ for (const scenario of library.filter((name, i) => ORRERY_ALL || name.includes("
     assert.notEqual(result.fingerprint, run.fingerprint);
     assert.equal(result.fingerprint, expected.fingerprint);
     assert.equal(result.verdict, expected.verdict);
-    // The change sets the demonstrations aside, so only a missed goal must show in both.
-    const { badge, checks } = ask("verdict", { text, results: [result] });
-    if (checks.some(check => check.verdict === "failed")) assert.deepEqual([badge.text[0], expected.verdict], ["✗", "failed"]);
+    const { badge } = ask("verdict", { text, results: [result] });
+    assert.equal(badge.text, expected.outcome.text);
+    assert.equal(badge.text[0] === "✗", expected.verdict === "failed");
   });
 }
 

@@ -182,7 +182,7 @@ test("the load slider reruns until something breaks, one Undo reverts it, and Co
   await user.sees("#load-text", rate);
   const heavy = await user.ran();
   assert.equal(heavy, fingerprintOf(SERVICE.replace("50/s", rate)));
-  await user.sees("#verdict.failed", /1 goal missed/);
+  await user.sees("#verdict.failed", /1 expectation missed/);
   await user.press("Compare runs");
   await user.sees("#differences", /Success rate of users\s+100.00%\s+\d+.\d+%\s+worse/);
   await user.sees("#differences", /^Worse: failed requests rose from 0 .*\s+users: arrivals .*50\/s → /);

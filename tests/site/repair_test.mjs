@@ -1,7 +1,7 @@
 // Breaking and repairing a system by mouse.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { launch, serve, Visitor } from "./browser.mjs";
+import { launch, nativeRun, serve, Visitor } from "./browser.mjs";
 
 const browser = launch(), server = serve();
 after(async () => (await browser).close());
@@ -35,6 +35,27 @@ test("adding the spare shard moves chunks, and misses no check", async t => {
   await user.ran(first);
   await seesAtEnd(user, /33% of chunks have to move/);
   await user.sees("#verdict.held", /No request failed/);
+  assert.equal(nativeRun(await user.scenarioText(), "--variant", "ring").verdict, "held");
+});
+
+test("a typed change of an example fails for the harm that the original accepts, and Undo restores the text", async t => {
+  const [user, first] = await visit(t, "circuit-breaker/first-trip", 0), original = await user.scenarioText();
+  await user.sees("#verdict.failed", /^⚠ 48 requests failed; passes/);
+  for (const label of ["Edit", "YAML"]) await user.press(label);
+  // The cursor is at the start of run_for.
+  await user.page.focus("#editor .cm-content");
+  for (const key of ["End", "ArrowLeft", "Backspace", "2"]) await user.page.keyboard.press(key);
+  await user.sees("#verdict.failed", /^✗ Does not pass: 48 requests failed/);
+  const text = await user.scenarioText();
+  assert.match(text, /run_for: 12s[^]*# Changed example/);
+  assert.equal(nativeRun(text).verdict, "failed");
+  await user.press("Story");
+  await user.sees("#accept-line", /^accept: \[failed requests at caller\]$/);
+  await user.until("the original", async () => {
+    await user.page.$eval("#undo", undo => undo.click());
+    return await user.fingerprint() === first;
+  });
+  assert.equal(await user.scenarioText(), original);
 });
 
 test("a migration can be rolled back", async t => {
@@ -47,7 +68,7 @@ test("a migration can be rolled back", async t => {
 
 test("the retry storm is red, and its setting turns it green", async t => {
   const [user, first] = await visit(t, "ambassador/retry-storm", 0);
-  await user.sees("#verdict.failed", /requests failed and \d+ hung; the queue of backend kept growing.*, as this example shows/);
+  await user.sees("#verdict.failed", /requests failed and \d+ hung; the queue of backend kept growing.*; passes, with accepted failed requests/);
   await user.press("Settings");
   await user.page.click("#knobs button");
   await user.ran(first);

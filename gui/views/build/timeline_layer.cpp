@@ -6,7 +6,6 @@
 #include "core/value_text.h"
 #include "kit/captions.h"
 #include "models/qt_text.h"
-#include "run/goals.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/timeline.h"
@@ -100,10 +99,6 @@ std::vector<TimelineLayer::Item> TimelineLayer::items() const {
 void TimelineLayer::addExpectations(std::vector<Item>& items, const Scenario& scenario,
                                     const scene::PlotScale& plot) const {
   const scene::Claim& claim = *room_.claims().at(0);
-  RunResult checked;
-  checked.expectations = findings_;
-  const std::vector<ExpectationFinding> goals = without_demonstrations(scenario, checked).expectations;
-
   for (const Expectation& one : scenario.expectations) {
     const auto bound = gui::boundOf(room_.session().file(), scenario, one);
     const auto position = positionOf(desk_.system().root(), one);
@@ -113,9 +108,7 @@ void TimelineLayer::addExpectations(std::vector<Item>& items, const Scenario& sc
     const double offset = isTotal ? claim.values[claim.index_at(bound->from)].value_or(0) : 0;
     const double y = plot.y_of(*bound->bound + offset);
     const Verdict verdict = finding->finding.verdict;
-    const bool isSetAside = claim.is_changed && std::ranges::count(goals, one.line, &ExpectationFinding::line) == 0;
-    const QString word = isSetAside                   ? tr("○ set aside")
-                         : verdict == Verdict::held   ? tr("✓ holds")
+    const QString word = passes(verdict)              ? tr("✓ holds")
                          : verdict == Verdict::failed ? tr("✗ fails")
                                                       : tr("? undecided");
     const TimeSpan span{bound->from, bound->to - bound->from};
@@ -124,9 +117,8 @@ void TimelineLayer::addExpectations(std::vector<Item>& items, const Scenario& sc
          span,
          QRectF(QPointF(xOf(bound->from), y - 5), QPointF(xOf(bound->to), y + 5)),
          tr("%1: %2, measured %3").arg(word, qt(finding->finding.figure), qt(boundText(claim, {span, std::nullopt}))),
-         verdict == Verdict::held,
-         offset,
-         isSetAside});
+         passes(verdict),
+         offset});
   }
 }
 
@@ -272,9 +264,7 @@ void TimelineLayer::paintEvent(QPaintEvent* /*event*/) {
   auto [labels, curves] = desk_.isOpen() ? regionsOf(room_.timeline()) : std::pair<QRegion, QRegion>();
   for (const Item& item : desk_.isOpen() ? items() : std::vector<Item>()) {
     if (isFault(item)) continue;
-    const QColor colour = textColourOf(item.isSetAside ? picture::Ink::quiet
-                                       : item.holds    ? picture::Ink::good
-                                                       : picture::Ink::refusing);
+    const QColor colour = textColourOf(item.holds ? picture::Ink::good : picture::Ink::refusing);
     painter.setClipRegion(QRegion(rect()) - labels);
     rule(item.area.left(), item.area.right(), item.area.center().y(), colour);
     painter.setClipping(false);

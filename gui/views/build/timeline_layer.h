@@ -25,8 +25,7 @@ class TimelineLayer final : public QWidget {
     QRectF area;  // in the timeline's pixels
     QString label = {};
     bool holds = false;
-    double offset = 0;        // of a running total: its value where the window begins
-    bool isSetAside = false;  // it describes only the original of a changed run
+    double offset = 0;  // of a running total: its value where the window begins
   };
 
   // It is a child of the room's timeline.

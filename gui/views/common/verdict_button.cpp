@@ -12,6 +12,7 @@
 #include "presentation/requests/request_viewer.h"
 #include "presenters/run_session.h"
 #include "run_file/closing.h"
+#include "screens/words.h"
 #include "views/common/elided_lines.h"
 #include "views/common/look.h"
 #include "views/common/shape_painter.h"
@@ -28,6 +29,7 @@ struct VerdictStyle {
 VerdictStyle styleOf(const std::optional<Verdict>& verdict) {
   if (verdict == Verdict::held) return {"✓", QObject::tr("As expected"), picture::Ink::good};
   if (verdict == Verdict::failed) return {"✗", QObject::tr("Not as expected"), picture::Ink::refusing};
+  if (verdict == Verdict::unchecked) return {"○", QObject::tr("Nothing to check"), picture::Ink::quiet};
   if (verdict) return {"?", QObject::tr("Undecided"), picture::Ink::undecided};
   return {"○", QObject::tr("Pending until the end of the run"), picture::Ink::quiet};
 }
@@ -92,7 +94,7 @@ QString overallHtml(const ExpectationList& list) {
                       .arg(textColourOf(badgeInk(list)).name(), htmlOf(qt(list.summary())),
                            list.whole ? htmlOf(qt(list.whole->claim))
                                       : QObject::tr("Play to the end, or press U to see the result."),
-                           remarkHtml(qt(list.badge.note))),
+                           remarkHtml(list.isSetAside ? qt(screens::word("setAside")) : QString())),
                   colourOf({badgeInk(list), 0, 0.12}));
 }
 
@@ -108,6 +110,12 @@ QString expectationsHtml(const ExpectationList& list, std::initializer_list<std:
     if (!items.isEmpty()) all += QStringLiteral("<h4>%1</h4>%2").arg(style.heading, items);
   }
   return all;
+}
+
+QString acceptHtml(const ExpectationList& list) {
+  if (list.acceptLine.empty()) return {};
+  return cardHtml(QStringLiteral("<td>%1<div><code>%2</code></div></td>")
+                      .arg(remarkHtml(qt(screens::word("acceptHint"))), qt(list.acceptLine).toHtmlEscaped()));
 }
 
 QString requestLinkHtml(const run_file::RunFile& file, const RunFinding& finding, int position) try {
@@ -183,8 +191,8 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   const auto refresh = [text, &session, scenario = run_file::scenario_of(session.file())] {
     const ExpectationList list = expectationsOf(session, scenario);
     text->setHtml(overallHtml(list) + expectationsHtml(list, {Verdict::failed, Verdict::undecided}) +
-                  findingsHtml(session.file(), list.findings) +
-                  expectationsHtml(list, {Verdict::held, std::nullopt}) +
+                  acceptHtml(list) + findingsHtml(session.file(), list.findings) +
+                  expectationsHtml(list, {Verdict::held, Verdict::unchecked, std::nullopt}) +
                   (list.whole ? tr("<h4>This run</h4>") + remarkHtml(qt(list.whole->figure)) : QString()));
   };
   followVerdict(session, *this, refresh);

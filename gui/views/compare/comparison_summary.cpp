@@ -64,7 +64,7 @@ void ComparisonSummary::showComparison(const RunsCompared& found) {
   const auto escaped = [](const std::string& plain) { return qt(plain).toHtmlEscaped(); };
   QString words = QStringLiteral("<div style='font-size:%1px; font-weight:600; color:%2'>%3</div>")
                       .arg(QString::number(scaledPixels(18)), trendColour(found.figures.trend).name(),
-                           escaped(found.figures.verdict));
+                           escaped(found.figures.conclusion));
   for (const std::string& change : found.changes.empty() ? found.notes : found.mainChanges())
     words += QStringLiteral("<div style='margin-top:4px'>%1</div>").arg(escaped(change));
   words_->setHtml(words);

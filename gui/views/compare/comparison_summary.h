@@ -1,4 +1,4 @@
-// A comparison at a glance: the verdict with what was changed, the leading figures and one chart.
+// A comparison at a glance: the conclusion with what was changed, the leading figures and one chart.
 #pragma once
 
 #include <QWidget>

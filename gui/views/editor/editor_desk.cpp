@@ -391,7 +391,9 @@ bool EditorDesk::isAheadOfRun() const {
 }
 
 void EditorDesk::run(const QString& name, std::optional<Instant> at) {
-  const std::optional<RunOrder> wanted = order();
+  std::optional<RunOrder> wanted = order();
+  if (wanted) wanted = completedOrder(*wanted);
+  if (wanted) editor()->amendText(wanted->draft);
   editor()->setRun();
   if (wanted) return emit runWanted(*wanted, name, at);
   isOpen_ = true;
@@ -409,7 +411,9 @@ void EditorDesk::edit(const std::string& text, const QString& name, const std::o
 }
 
 void EditorDesk::change(RunOrder order, const QString& name, std::optional<Instant> at) {
-  if (at) noteInjection(writtenInto(room_->scenarioText(), order).text);
+  RunOrder ofShownText = order;
+  ofShownText.draft = room_->scenarioText();
+  if (at) noteInjection(writtenInto(completedOrder(ofShownText).draft, order).text);
   ScenarioEditor* own = current().editor;
   if (own == nullptr) return emit runWanted(order, name, at);
   const RunOrder shown = room_->order();

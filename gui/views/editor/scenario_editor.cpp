@@ -4,6 +4,8 @@
 
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QScrollBar>
+#include <QTextBlock>
 #include <QVBoxLayout>
 
 #include "views/common/later.h"
@@ -125,6 +127,21 @@ void ScenarioEditor::replaceText(QString text) {
                  text.mid(head, text.size() - head - tail));
   // At once: the user is not typing.
   draft_->setText(code_->toPlainText(), true);
+}
+
+void ScenarioEditor::amendText(const QString& text) {
+  if (text == code_->toPlainText()) return;
+  QTextCursor cursor = code_->textCursor();
+  const QString line = cursor.block().text();
+  const int column = cursor.positionInBlock(), scrolled = code_->verticalScrollBar()->value();
+  qsizetype alike = code_->toPlainText().split(u'\n').first(cursor.blockNumber()).count(line);
+  cursor.joinPreviousEditBlock();
+  replaceText(text);
+  cursor.endEditBlock();
+  for (QTextBlock block = code_->document()->begin(); block.isValid(); block = block.next())
+    if (block.text() == line && alike-- == 0) cursor.setPosition(block.position() + column);
+  code_->setTextCursor(cursor);
+  code_->verticalScrollBar()->setValue(scrolled);
 }
 
 void ScenarioEditor::setSaved() { saved_ = draft_->text(); }

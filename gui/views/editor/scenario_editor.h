@@ -32,6 +32,8 @@ class ScenarioEditor final : public QWidget {
 
   // One step of the undo history. Only the part that differs is replaced.
   void replaceText(QString text);
+  // As a part of the latest step. The cursor stays on its line, because the user may be typing.
+  void amendText(const QString& text);
   // Where the text is valid; otherwise shows the first error.
   void run();
   void showMistake(bool forward);

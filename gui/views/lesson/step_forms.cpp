@@ -23,7 +23,7 @@ namespace {
 QColor rightInk() { return Look::instance().isDark() ? QColor(0x3FD0A4) : QColor(0x00694D); }
 QColor wrongInk() { return Look::instance().of(Tone::failing); }
 
-// A button whose plain text wraps. `sign` stands before the text: a number key, or the verdict.
+// A button whose plain text wraps. `sign` stands before the text: a number key, or a tick or cross.
 class SlideButton final : public QAbstractButton {
  public:
   SlideButton(const QString& name, QString sign, QString label) : sign_(std::move(sign)), label_(std::move(label)) {
@@ -268,10 +268,10 @@ void showQuestion(FittedBox& box, LessonScript& script) {
   if (!isOpen && !isJudged) column.addWidget(slideLabel(QObject::tr("Watch what happens."), look.quietInk()));
   if (isJudged) {
     const bool isRight = script.isChoiceRight(), isUnanswered = script.chosen().empty();
-    const QString verdict = isUnanswered ? QObject::tr("Answer: %1").arg(answerText(question))
+    const QString correctness = isUnanswered ? QObject::tr("Answer: %1").arg(answerText(question))
                             : isRight    ? QObject::tr("Right.")
                                          : QObject::tr("Not quite.");
-    column.addWidget(slideLabel(verdict, isRight || isUnanswered ? rightInk() : wrongInk(), true));
+    column.addWidget(slideLabel(correctness, isRight || isUnanswered ? rightInk() : wrongInk(), true));
     for (const QString& text : feedback) column.addWidget(slideLabel(text));
   }
   column.addStretch(1);

@@ -5,6 +5,7 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
+#include "editing/changed_example.h"
 #include "editing/knob_values.h"
 #include "models/qt_text.h"
 #include "presenters/run_session.h"
@@ -54,8 +55,8 @@ StoryPanel::StoryPanel(const run_file::Head& head, QAction* play, QWidget* paren
   name_ = addParagraph(column, {}, 12);
   name_->hide();
   name_->setForegroundRole(QPalette::PlaceholderText);
-  if (!head.overrides.empty())
-    addParagraph(column, tr("Changed run: the story and the expectations describe the original."), 12, QFont::DemiBold);
+  if (!head.overrides.empty() || hasOriginalSetAside(head.source))
+    addParagraph(column, tr("Changed run: the story describes the original."), 12, QFont::DemiBold);
   const QString story = qt(head.story).simplified().toHtmlEscaped();
   addParagraph(column, QStringLiteral("<p style='line-height:125%'>") + story, 14)->setTextFormat(Qt::RichText);
   auto* start = new Pill(tr("Play (Space)"), Pill::Style::outlined, this);

@@ -7,6 +7,7 @@
 #include "findings/text.h"
 #include "presentation/finding_list.h"
 #include "presentation/requests/request_viewer.h"
+#include "run/checks.h"
 #include "run/fault_names.h"
 #include "run/programs.h"
 #include "run/state_text.h"
@@ -120,16 +121,18 @@ Json story_json(const Source& source, std::span<const Source> all) {
                      {"tone", tone_text(note.tone)},
                      {"text", note.text}});
   }
-  if (const auto result = file.result(); result && result->program_failure)
-    expectations.push_back({{"claim", "the program makes no error"},
-                            {"figure", program_failure_text(*result)},
-                            {"verdict", verdict_text(verdict_of(*result))}});
   const FaultNames faults = source.scenario ? FaultNames({&*source.scenario, 1}) : FaultNames();
-  if (const auto result = file.result())
-    for (const ExpectationFinding& found : result->expectations)
-      expectations.push_back({{"claim", faults.claim(found.claim)},
-                              {"figure", found.finding.figure},
-                              {"verdict", verdict_text(found.finding.verdict)}});
+  const RunResult result = file.result().value_or(RunResult());
+  for (Check check : checks_of(result)) {
+    if (check.subject != Check::Subject::expectation && passes(check.verdict) && check.subject != Check::Subject::harm)
+      continue;
+    if (result.program_failure && check.name == kProgramInvariant)
+      check = {check.subject, "the program makes no error", check.verdict, program_failure_text(result)};
+    if (check.subject == Check::Subject::harm && passes(check.verdict)) check.name.insert(0, "accepted: ");
+    if (!check.is_detail)
+      expectations.push_back(
+          {{"claim", faults.claim(check.name)}, {"figure", check.figure}, {"verdict", verdict_text(check.verdict)}});
+  }
   return {{"label", label_of(source, all)},
           {"title", head.title.empty() ? head.scenario : head.title},
           {"story", head.story},

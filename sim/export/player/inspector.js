@@ -14,7 +14,7 @@ const inspectorTable = rows => make("table", "", ...rows.map(([name, value, rema
 function systemSummary() {
   const { expectations, end } = view.run;
   const verdicts = view.now < end ? [] : expectations.map(({ claim, figure, verdict }) =>
-    make("div", "", `${verdict === "held" ? "✓" : verdict === "failed" ? "✗" : "?"} ${claim} `, make("span", "quiet", figure)));
+    make("div", "", `${verdict === "held" ? "✓" : verdict === "failed" ? "✗" : verdict === "unchecked" ? "○" : "?"} ${claim} `, make("span", "quiet", figure)));
   setText(cardsText, sceneSummary());
   return [...verdicts, cardsFolded];
 }

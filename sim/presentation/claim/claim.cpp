@@ -11,6 +11,7 @@
 #include "presentation/claim/damage.h"
 #include "presentation/claim/measure_choice.h"
 #include "presentation/claim/sampler.h"
+#include "run/badge.h"
 #include "run/expectation_text.h"
 #include "run/goals.h"
 #include "run/outline.h"
@@ -302,7 +303,7 @@ tl::expected<Claim, std::string> measure_claim(const run_file::RunFile& file, co
   const Scenario& scenario = *loaded;
   if (file.info().nodes.empty()) return tl::unexpected(file.path() + ": the run has not started");
   if (like != nullptr && like->metric == nullptr) like = nullptr;
-  const RunResult result = without_demonstrations(scenario, file.result().value_or(RunResult()));
+  const RunResult result = file.result().value_or(RunResult());
   Claim claim = chosen_claim(file, scenario, result, like, precedent);
 
   bool is_wanted = true;
@@ -311,7 +312,7 @@ tl::expected<Claim, std::string> measure_claim(const run_file::RunFile& file, co
   std::deque<OverallMeasure> overall;
   std::vector<Sink*> sinks;
   const RunOutcome outcome = run_outcome(scenario, result);
-  const Light light = light_of(outcome, accepted_failures(scenario));
+  const Light light = badge_of(scenario, result).light;
   const auto measure = [&](Claim& line, const Claim* model) {
     line.findings = result.findings;
     line.is_found = claim.is_found;

@@ -26,7 +26,7 @@ class FindingCards final : public Contributor {
     if (!result) return;
     // The period of an author's sentence may leave out a change, whereas that of the large figure includes it.
     if (claimed_figure(input_.scenario).during && is_changed(input_.scenario))
-      closing_ = summary_text(without_demonstrations(input_.scenario, *result).findings);
+      closing_ = summary_text(result->findings);
     if (!input_.scenario.result.texts.empty()) return;
     closing_ = run_file::closing_sentence(input_.file, input_.scenario);
     const auto is_rate = [](const MetricFinding& one) { return one.name == "success_rate"; };

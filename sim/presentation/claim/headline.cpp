@@ -143,7 +143,7 @@ enum class Topic : std::uint8_t {
   state,
   requests,
   averted,
-  verdict,
+  survival,
   choice,
   routine,
   narration
@@ -155,7 +155,7 @@ Topic headline_topic(const Condition& one) {
     case Condition::Rank::failing: return Topic::failure;
     case Condition::Rank::fault: return one.fact == Fact::fault ? Topic::fault : Topic::strain;
     case Condition::Rank::transition: return Topic::reaction;
-    case Condition::Rank::averted: return is_of_faults(one) ? Topic::verdict : Topic::averted;
+    case Condition::Rank::averted: return is_of_faults(one) ? Topic::survival : Topic::averted;
     case Condition::Rank::choice: return Topic::choice;
     case Condition::Rank::routine: return Topic::routine;
     case Condition::Rank::steady: break;
@@ -177,7 +177,7 @@ SentencePlan sentence_plan(const Scenario* scenario, bool is_rival) {
   // An author's scenario is about its pattern. On a user's system, one group's routine would hide whether the whole
   // works.
   if (scenario != nullptr && has_own_claim(*scenario))
-    return {{loss, verdict, failure, reaction, strain, state, averted, routine, choice, requests, narration},
+    return {{loss, survival, failure, reaction, strain, state, averted, routine, choice, requests, narration},
             {reaction, choice, strain, averted, state, routine, requests, narration}};
   return {{loss, failure, requests, reaction, strain, state, routine, narration},
           {choice, strain, reaction, failure, state, narration}};
@@ -212,7 +212,7 @@ class Candidates {
 std::vector<std::string> cause_and_effect(const Condition& cause, const Condition& effect) {
   const bool is_past = headline_topic(cause) == Topic::past_fault;
   const Topic topic = headline_topic(effect);
-  if (cause.text.empty() || topic == Topic::verdict) return {effect.text};
+  if (cause.text.empty() || topic == Topic::survival) return {effect.text};
   const bool is_unharmed = topic == Topic::requests || topic == Topic::averted;
   const std::string both = cause.text +
                            (is_past       ? ", "

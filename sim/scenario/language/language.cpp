@@ -234,8 +234,8 @@ constexpr Key kExpectation[] = {
           "Let a bound on a latency cover only the successful requests; otherwise a failed request counts as too slow"),
     value("variant", name, "", "", "Check the expectation only in this variant"),
     value("goal", boolean, "", "",
-          "Whether this is a goal of the system, or only describes the example and is set aside after a change. By "
-          "default, the goals are the invariants and the bounds that only ask for a good value"),
+          "Whether this is a goal of the system. The window removes the other expectations of a shipped scenario when "
+          "you change it. By default, the goals are the invariants and the bounds that only ask for a good value"),
     value("hint", text, "", "", "Explanation that is shown with the result unless the expectation holds"),
 };
 
@@ -264,7 +264,8 @@ constexpr Key kScenario[] = {
     shaped("terms", Shape::words, "Glossary terms that the scenario teaches; search finds it by them"),
     value("story", text, "", "", "Introduction for the reader: what happens in the scenario and what to watch"),
     shaped("result", Shape::sentence,
-           "Sentence printed after the run; each {METRIC of GROUP} is replaced by the measured value"),
+           "Sentence printed after the run; each {METRIC of GROUP} is replaced by the measured value. Without any "
+           "words, each value gets the name of its metric"),
     required_value("run_for", duration, "1ns..2222h", "Length of the run in simulated time"),
     value("warm_up", duration, "0s", "0s..2222h",
           "Initial part of the run that every metric without `during` excludes. Invariants, findings and metrics of "

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "editing/changed_example.h"
 #include "presentation/requests/history_chart.h"
 #include "run/launch.h"
 #include "run/run.h"
@@ -61,11 +62,12 @@ std::optional<LoadedRun> load_run(const RunPlan& plan, const std::string& direct
   const std::filesystem::path beside = std::filesystem::path(directory) / plan.scenario;
   std::error_code error;
   const bool is_file = std::filesystem::is_regular_file(beside, error);
-  const auto source = read_scenario_text(is_file ? beside.lexically_normal().string() : plan.scenario);
+  auto source = read_scenario_text(is_file ? beside.lexically_normal().string() : plan.scenario);
   if (!source) {
     report_load(reporter, plan.place, source.error());
     return std::nullopt;
   }
+  source->text = gui::withOriginalSetAside(*source, plan.options);
   ParsedScenario parsed(*source);
   auto scenario = parsed.load(plan.options);
   if (!scenario) {

@@ -11,7 +11,7 @@ import { refreshStage, stage } from "./stage.js";
 /** @typedef {{label: string, before: string, after: string, trend: string}} FigureChange */
 /**
  * @typedef {object} Comparison as in editing/runs_compared.h
- * @property {string} verdict
+ * @property {string} conclusion
  * @property {string} trend "better", "worse" or empty
  * @property {string[]} mainChanges
  * @property {string[]} changes
@@ -68,9 +68,9 @@ function chartOf(chart, signal) {
 }
 
 /** @param {Comparison} comparison @param {string[]} names @param {AbortSignal} signal */
-function partsOf({ verdict, trend, mainChanges, changes, leading, all, chart, notes }, names, signal) {
+function partsOf({ conclusion, trend, mainChanges, changes, leading, all, chart, notes }, names, signal) {
   const folded = changes.length > mainChanges.length ? [...changes, ...notes] : notes;
-  return [make("h3", trend, verdict), listOf(changes.length ? mainChanges : notes), figureTable(leading, names), chartOf(chart, signal),
+  return [make("h3", trend, conclusion), listOf(changes.length ? mainChanges : notes), figureTable(leading, names), chartOf(chart, signal),
     make("details", "", make("summary", "", "All differences"), listOf(folded), figureTable(all, names))];
 }
 

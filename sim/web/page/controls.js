@@ -62,7 +62,7 @@ export const table = (headings, rows) => !rows.length ? "" : make("table", "figu
 export const inWords = text => text.replace(/_/g, " ");
 
 /** @param {string} verdict */
-export const markOf = verdict => verdict === "held" ? "✓" : verdict === "undecided" ? "?" : "✗";
+export const markOf = verdict => verdict === "held" ? "✓" : verdict === "undecided" ? "?" : verdict === "unchecked" ? "○" : "✗";
 
 /** @param {string} name @param {string | Uint8Array} content */
 export function download(name, content) {

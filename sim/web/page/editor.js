@@ -15,6 +15,8 @@ import { deskEngine } from "./engine.js";
 const BY_CONTROL = "control";
 const editor = new EditorView({ parent: element("editor") });
 
+const settingsStart = (/** @type {string} */ text) => Math.max(0, text.search(/^run_for:|^system:/m));
+
 export const currentText = () => editor.state.doc.toString();
 export const undoEdit = () => undo(editor);
 export const redoEdit = () => redo(editor);
@@ -45,7 +47,7 @@ const written = StateField.define({
     if (transaction.docChanged) marks = Decoration.none;
     if (transaction.isUserEvent(BY_CONTROL)) {
       transaction.changes.iterChangedRanges((_from, _to, from, to) => {
-        if (to > from) marks = Decoration.set(Decoration.mark({ class: "written" }).range(from, to));
+        if (to > from) marks = marks.update({ add: [Decoration.mark({ class: "written" }).range(from, to)] });
       });
     }
     return marks;
@@ -75,7 +77,7 @@ export function openText(doc, onChange) {
       if (docChanged) dispatchEvent(new Event("edited"));
     }),
   ] }));
-  editor.dispatch({ selection: { anchor: Math.max(0, currentText().search(/^run_for:|^system:/m)) } });
+  editor.dispatch({ selection: { anchor: settingsStart(currentText()) } });
   showHistory();
   showProblems([]);
 }
@@ -90,20 +92,49 @@ export function resumeText(state) {
 }
 
 /**
- * Changes only the part that differs, as one step of the history.
+ * The stretches in which two texts differ. A line that both have, and that is not empty, ends a stretch.
+ * @param {string} old @param {string} text
+ */
+function changesBetween(old, text) {
+  const [before, after] = [old, text].map(whole => whole.split(/^/m)), changes = [];
+  for (let i = 0, j = 0, at = 0; i < before.length || j < after.length;) {
+    let [gone, added] = [before.length - i, after.length - j];
+    for (let skipped = 0; skipped < gone + added && i + skipped < before.length; ++skipped) {
+      const found = before[i + skipped].trim() ? after.indexOf(before[i + skipped], j) - j : -1;
+      if (found >= 0 && skipped + found < gone + added) [gone, added] = [skipped, found];
+    }
+    const was = before.slice(i, i + gone).join(""), is = after.slice(j, j + added).join(""), shorter = Math.min(was.length, is.length);
+    let from = 0, kept = 0;
+    while (from < shorter && was[from] === is[from]) ++from;
+    while (from + kept < shorter && was[was.length - 1 - kept] === is[is.length - 1 - kept]) ++kept;
+    if (was !== is) changes.push({ from: at + from, to: at + was.length - kept, insert: is.slice(from, is.length - kept) });
+    at += was.length + (before[i + gone]?.length ?? 0);
+    [i, j] = [i + gone + 1, j + added + 1];
+  }
+  return changes;
+}
+
+/**
+ * Changes only the parts that differ, as one step of the history.
  * @param {string} text @param {boolean} amends the latest step, as a slider does while it moves
  */
 export function replaceText(text, amends = false) {
   /** @type {Transaction[]} */
   const steps = [];
   if (amends) undo({ state: editor.state, dispatch: step => steps.push(step) });
-  const state = steps[0]?.state ?? editor.state, old = state.doc.toString(), shorter = Math.min(old.length, text.length);
-  let from = 0, kept = 0;
-  while (from < shorter && old[from] === text[from]) ++from;
-  while (from + kept < shorter && old[old.length - 1 - kept] === text[text.length - 1 - kept]) ++kept;
-  editor.dispatch([...steps, state.update({ changes: { from, to: old.length - kept, insert: text.slice(from, text.length - kept) },
-    selection: { anchor: from }, annotations: [isolateHistory.of("full"), Transaction.userEvent.of(BY_CONTROL)] })]);
+  const state = steps[0]?.state ?? editor.state, old = state.doc.toString(), stretches = changesBetween(old, text);
+  const changes = state.changes(stretches), shown = stretches.find(({ from }) => from >= settingsStart(old)) ?? stretches[0];
+  editor.dispatch([...steps, state.update({ changes, selection: shown && { anchor: changes.mapPos(shown.from) },
+    annotations: [isolateHistory.of("full"), Transaction.userEvent.of(BY_CONTROL)] })]);
   revealCursor();
+}
+
+/**
+ * An edit that follows from the user's own. It is no step of the history, and it leaves the cursor where it is.
+ * @param {string} text
+ */
+export function completeText(text) {
+  editor.dispatch({ changes: changesBetween(currentText(), text), annotations: Transaction.addToHistory.of(false) });
 }
 
 export function revealCursor() {

@@ -5,7 +5,7 @@ import { element, setText } from "../../export/player/support.js";
 import { runSource, view } from "../../export/player/view.js";
 import { messageOf, notify, showTab } from "./controls.js";
 import { savedName, storeDraft } from "./drafts.js";
-import { currentText, editorState, openText, replaceText, resumeText, showProblems } from "./editor.js";
+import { completeText, currentText, editorState, openText, replaceText, resumeText, showProblems } from "./editor.js";
 import { deskEngine, MOST_EVENTS, takeEngine } from "./engine.js";
 import { amendStep, pushStep } from "./history_steps.js";
 import { fragmentOf } from "./link.js";
@@ -91,10 +91,26 @@ function updateAddress() {
 }
 
 /**
+ * Takes over the engine's edit of a changed example.
+ * @param {ShownRun["order"]} order @param {string} text
+ */
+function completeOrder(order, text) {
+  const wasCurrent = isCurrent(order), wasOpened = order.text === session.link.text;
+  order.text = text;
+  if (!wasCurrent) return;
+  // A text that was only opened must not become a draft.
+  if (wasOpened && !session.draft) openText(session.link.text = text, onTextChanged);
+  else completeText(text);
+  clearTimeout(timer);
+  updateAddress();
+}
+
+/**
  * Shows what the loader has found, and gives the order the variant that it has chosen.
  * @param {ShownRun["order"]} order @param {import("./types.js").Answers["check"]} answer
  */
-function acceptCheck(order, { problems, outline }) {
+function acceptCheck(order, { problems, outline, text }) {
+  if (text && text !== order.text) completeOrder(order, text);
   if (order.text === currentText()) showProblems(problems);
   if (!outline) {
     const { line, message } = problems.find(({ severity }) => severity === "error") ?? problems[0];

@@ -129,14 +129,14 @@
  * @property {StartShelf} search
  * @property {{picture: StoredPicture, tables: string}} thumbnail
  * @property {{text: string}} read
- * @property {{problems: Problem[], outline?: Outline}} check
+ * @property {{problems: Problem[], outline?: Outline, text?: string}} check of a changed example, `text` lacks what describes only the original
  * @property {{typed: number, options: {label: string, info: string}[]}} complete
  * @property {{text: string}} edit
  * @property {import("./sketch.js").Sketch} sketch
  * @property {EditorAnswer} editor
  * @property {{result: object, verdict: string, file?: Uint8Array}} run
- * @property {{sentence: string, consequence: string, data: string, badge: {light: number, text: string, note: string}, checks: {verdict: string, text: string}[],
- *   hasHarm: boolean, hasRequests: boolean}} verdict the first check is the whole
+ * @property {{sentence: string, consequence: string, data: string, badge: {light: number, text: string}, checks: {verdict: string, text: string}[],
+ *   acceptLine: string, isSetAside: boolean, hasHarm: boolean, hasRequests: boolean}} verdict
  * @property {{view: ScreenView, tab: string, isRunning: boolean, requests: {type: keyof Requests}[]}} analysis
  * @property {{entries: ListedRun[]}} runList
  * @property {object} explain only a presenter reads it

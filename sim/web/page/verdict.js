@@ -18,7 +18,7 @@ const LIGHTS = ["held", "slow", "failed"];
 /** @param {import("./session.js").ShownRun} shown @param {object[]} results @param {boolean} isComplete */
 async function drawVerdict(shown, results, isComplete) {
   const { engine, order, before } = shown;
-  const { sentence, consequence, data, badge, checks, hasHarm, hasRequests } = await engine.ask("verdict", { ...order, results, before });
+  const { sentence, consequence, data, badge, checks, acceptLine, isSetAside, hasHarm, hasRequests } = await engine.ask("verdict", { ...order, results, before });
   Object.assign(shown, { hasHarm, hasRequests });
   dispatchEvent(new Event("judged"));
   element("verdict").className = LIGHTS[badge.light];
@@ -26,8 +26,10 @@ async function drawVerdict(shown, results, isComplete) {
   setText(element("verdict"), badge.text);
   view.run.consequence = consequence;
   setText(element("outcome"), view.run.result = sentence);
-  element("checks").replaceChildren(...checks.map(({ verdict, text }) => make("li", "", make("b", verdict, `${markOf(verdict)} ${verdict} `), inWords(text))),
-    badge.note && make("li", "quiet", badge.note));
+  element("checks").replaceChildren(...checks.map(({ verdict, text }) => make("li", "", make("b", verdict, `${markOf(verdict)} ${verdict} `), inWords(text))));
+  element("accept-note").hidden = !acceptLine;
+  setText(element("accept-line"), acceptLine);
+  element("set-aside").hidden = !isSetAside;
   // The terminal sets its labels in a column.
   element("accounts").replaceChildren(data.replace(/^(\w+) +/gm, "$1: "));
   refreshStage();
@@ -41,6 +43,7 @@ export async function showVerdict(shown) {
   setText(element("fingerprint"), fingerprint);
   view.run.result = "";
   for (const id of ["verdict", "outcome", "checks", "accounts"]) element(id).replaceChildren();
+  for (const id of ["accept-note", "set-aside"]) element(id).hidden = true;
   showFindings();
   await drawVerdict(shown, results, !others.length);
   if (!others.length) return;

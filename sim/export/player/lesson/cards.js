@@ -3,7 +3,7 @@ import { page, shapesOf } from "../data.js";
 import { paintDiagram } from "../diagram.js";
 import { element, make } from "../support.js";
 import { exerciseName, isAnsweredRight, lesson, progress, siteAddress, stepsWith } from "./progress.js";
-import { verdictOf } from "./question.js";
+import { correctnessOf } from "./question.js";
 import { link, termList, withTerms } from "./terms.js";
 
 /** @param {string[][]} rows */
@@ -71,7 +71,7 @@ export function resultParts(restart) {
   const again = make("button", "", "Start again"), score = scoreText();
   again.onclick = restart;
   const questions = stepsWith("question").map(step => make("li", "", link(exerciseName(step), "#" + (step + 1)), `: ${lesson.steps[step].question?.text} `,
-    make("b", isAnsweredRight(step) ? "right" : progress.answers[step] ? "wrong" : "quiet", verdictOf(step))));
+    make("b", isAnsweredRight(step) ? "right" : progress.answers[step] ? "wrong" : "quiet", correctnessOf(step))));
   const result = make("section", "", score ? make("h3", "", score) : "", make("ul", "", ...questions),
     make("p", "actions", again, lesson.next ? link("Next lesson: " + lesson.next.title, lesson.next.file) : ""));
   const terms = make("section", "", make("h3", "", "Terms"), termList());

@@ -7,7 +7,7 @@ import { answerStore, forgetAnswers, loadAnswers, restoreAnswers, saveAnswer, up
 import { cardParts, drawEmblem, onwardLinks, resultParts, scoreText } from "./cards.js";
 import { liveDialog, openLive } from "./live.js";
 import { exerciseName, isUnanswered, lesson, progress, stepOfAddress, stepsWith } from "./progress.js";
-import { choiceInputs, chosenChoices, questionForm, rightAnswerText, verdictOf } from "./question.js";
+import { choiceInputs, chosenChoices, questionForm, rightAnswerText, correctnessOf } from "./question.js";
 import { drawScenes, replayScenes, screening, showScenes, skipToStop } from "./scenes.js";
 import { attemptText, shownAttempt, solutionsOf, taskForm, updateTask } from "./task.js";
 import { hideDefinition, withTerms } from "./terms.js";
@@ -105,7 +105,7 @@ function answer(chosen) {
   saveAnswer();
   drawStep(true);
   scrollToOutcome();
-  announce(verdictOf(progress.step), `The answer: ${rightAnswerText(question)}.`, ...(chosen ?? []).map(k => question.choices[k].feedback), explanation);
+  announce(correctnessOf(progress.step), `The answer: ${rightAnswerText(question)}.`, ...(chosen ?? []).map(k => question.choices[k].feedback), explanation);
 }
 
 /** @param {number} attempt @param {"student" | "lesson"} solver */

@@ -12,7 +12,7 @@ export const chosenChoices = () => choiceInputs().flatMap((input, k) => input.ch
 export const rightAnswerText = question => question.choices.filter(choice => choice.isRight).map(choice => choice.text).join("; ") || "none of these";
 
 /** @param {number} step */
-export const verdictOf = step => !progress.answers[step] ? "Not answered." : isAnsweredRight(step) ? "Correct." : "Not correct.";
+export const correctnessOf = step => !progress.answers[step] ? "Not answered." : isAnsweredRight(step) ? "Correct." : "Not correct.";
 
 /** @param {Question} question @param {number} k @param {number[] | null | undefined} chosen */
 function choiceRow({ choices, isMultiple }, k, chosen) {
@@ -32,9 +32,9 @@ export function questionForm(step, question, answer) {
   const form = make("form", "question", choices);
   choices.disabled = !isOpen;
   if (!isOpen) {
-    const verdict = chosen ? make("b", isAnsweredRight(step) ? "right" : "wrong", verdictOf(step)) : "";
+    const correctness = chosen ? make("b", isAnsweredRight(step) ? "right" : "wrong", correctnessOf(step)) : "";
     const isNone = question.choices.every(choice => !choice.isRight);
-    form.append(make("p", "outcome", verdict, isNone ? "None of these applies. " : "", ...withTerms(lesson.steps[step].explanation)));
+    form.append(make("p", "outcome", correctness, isNone ? "None of these applies. " : "", ...withTerms(lesson.steps[step].explanation)));
     return form;
   }
   const check = Object.assign(make("button", "primary", "Check"), { disabled: !question.isMultiple });

@@ -25,10 +25,10 @@ export function updateTask(step, task) {
   const attempt = shownAttempt(step, task), { options, meetsGoal } = attempt, side = element("side"), [explained] = solutionsOf(task);
   const explanation = (attempt === explained ? "" : `Another solution is ${attemptText(task, explained)}.\n`) + lesson.steps[step].explanation;
   for (const input of side.querySelectorAll("input")) input.checked = options[+input.name] === +input.value;
-  const verdict = meetsGoal ? "Goal met." : "Goal not met yet.";
+  const state = meetsGoal ? "Goal met." : "Goal not met yet.";
   const hint = task.hint && Object.assign(make("details", "", make("summary", "", "Hint"), task.hint), { open: !!side.querySelector("details[open]") });
-  side.querySelector(".outcome")?.replaceChildren(make("b", meetsGoal ? "right" : "wrong", verdict), ...meetsGoal ? withTerms(explanation) : [hint]);
-  return `${verdict} ${meetsGoal ? explanation : ""}`;
+  side.querySelector(".outcome")?.replaceChildren(make("b", meetsGoal ? "right" : "wrong", state), ...meetsGoal ? withTerms(explanation) : [hint]);
+  return `${state} ${meetsGoal ? explanation : ""}`;
 }
 
 /** @param {number} step @param {Task} task @param {(attempt: number) => void} choose */

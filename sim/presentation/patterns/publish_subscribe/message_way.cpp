@@ -155,7 +155,7 @@ class WayTracer {
       // Nobody waits for an answer to QoS 0, and a client knows a repetition of QoS 2.
       if (record.b == 0 || (record.b == 2 && record.c == 1)) legs_[made.leg].to = record.time;
     } else if (name == kAcknowledged.id() || name == kTakenBack.id()) {
-      onVerdict(record);
+      onHandling(record);
     }
   }
 
@@ -167,7 +167,7 @@ class WayTracer {
          fmt::format("appends to partition {} at offset {}", partition_in(record.b), offset_in(record.b)));
   }
 
-  void onVerdict(const Record& record) {
+  void onHandling(const Record& record) {
     static constexpr const char* kTakeBacks[] = {"nacked", "ack deadline expired", "connection failed"};
     std::vector<Attempt>& all = attempts_[record.peer];
     if (all.empty()) return;

@@ -254,7 +254,7 @@ class FacadeCards {
   static bool has_drift(const RouteView& route) { return route.data.differing > 0; }
 
   void show_check(const RouteView& route, const run_file::Frame& frame, Content& content) const {
-    constexpr std::pair<std::string_view, Ink> kVerdicts[] = {
+    constexpr std::pair<std::string_view, Ink> kDecisions[] = {
         {"undecided", Ink::undecided}, {"passed", Ink::good}, {"failed", Ink::refusing}};
     constexpr std::size_t kChecksShown = 7;
     constexpr Duration kCheckIsCurrent = Duration::seconds(5);
@@ -266,18 +266,18 @@ class FacadeCards {
     if (!runs(frame, last.node) || content.nodes[index(last.node)].parts.size() > 1) return;
     Part part{Part::Type::log};
     for (const auto& [event, check] : checks) {
-      const auto& [verdict, ink] = kVerdicts[std::clamp<std::int64_t>(check.a, 0, 2)];
+      const auto& [decision, ink] = kDecisions[std::clamp<std::int64_t>(check.a, 0, 2)];
       const Duration age = frame.time - check.time;
       part.label.text =
           age > kCheckIsCurrent
-              ? fmt::format("/{} checked {} ago: {}", route.lane.name, phrase::duration(age), verdict)
-              : fmt::format("check of /{} at {}: {}", route.lane.name, phrase::instant(check.time), verdict);
+              ? fmt::format("/{} checked {} ago: {}", route.lane.name, phrase::duration(age), decision)
+              : fmt::format("check of /{} at {}: {}", route.lane.name, phrase::instant(check.time), decision);
       part.items.push_back({.text = check.a == 0   ? "?"
                                     : check.a == 1 ? "✓"
                                                    : "✗",
                             .colour = {ink},
                             .style = check.a == 0 ? Item::Style::pending : Item::Style::solid,
-                            .tip = fmt::format("{} on {}", verdict, phrase::count(check.c, "response"))});
+                            .tip = fmt::format("{} on {}", decision, phrase::count(check.c, "response"))});
     }
     content.nodes[index(last.node)].parts.push_back(std::move(part));
     if (checks.size() == kChecksShown && history_.lanes().size() == 1 &&
