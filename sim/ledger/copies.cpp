@@ -44,10 +44,12 @@ void Copies::add(Flow& flow, Change change, bool is_effective) {
   if (change.form == Change::Form::overwrite) {
     row.overwritten = change.sequence;
     row.sharings.clear();
+    row.single_write = 0;
     row.has_gap = row.has_repetition = false;
   } else {
     row.has_gap = row.has_gap || (change.lineage != 0 && depth_of(change.lineage) != depth_of(row.last.lineage) + 1);
   }
+  if (std::ranges::count(flow.intended, change.account) == 0) row.single_write = change.sequence;
   row.has_repetition = row.has_repetition || change.is_repeated;
   row.last = change;
   row.rank = {};

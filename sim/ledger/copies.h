@@ -41,6 +41,7 @@ struct Row {
   Sequence overwritten = 0;
   // Since then.
   boost::container::small_vector<const Sharing*, 1> sharings;
+  Sequence single_write = 0;  // the latest change that was no part of a facade's dual write
   bool has_gap = false, has_repetition = false;
 
   // Of a row that a consumer overwrites: the event of the last change, and the latest event that has made any.

@@ -21,11 +21,12 @@ constexpr std::string_view kReasons[] = {
     "or {} applied a write again",
     "or {} missed its part of a dual write",
     "applied the writes of the key in another order than {}"};
+constexpr std::string_view kUnmirroredReason = "lacks a write that went only to {}";
 
 class KeyComparison {
  public:
-  KeyComparison(Book& book, const Findings& findings, const Copies& copies, std::int64_t key)
-      : book_(book), topology_(book.topology), findings_(findings), copies_(copies), key_(key) {}
+  KeyComparison(Book& book, const Findings& findings, const Copies& copies, const Mirrors& mirrors, std::int64_t key)
+      : book_(book), topology_(book.topology), findings_(findings), copies_(copies), mirrors_(mirrors), key_(key) {}
 
   // With the first of the sources whose row is comparable. Without any, with the order of the row's events.
   void compare(std::uint32_t copy, const AccountSet& sources, const RunInfo& info) {
@@ -48,8 +49,13 @@ class KeyComparison {
     const std::int64_t offset = initial(copy) - initial(*source);
     const Audit::Value wanted = value(*source, 0), found = value(copy, wanted.value_or(0) + offset);
     if (!wanted || !found || !is_settled(*source) || is_repaired(copy, *source)) return;
-    ++book_.accounts[copy].compared;
-    if (*found != *wanted + offset)
+    const bool differs = *found != *wanted + offset && !is_left_behind(copy, *source) && !is_left_behind(*source, copy);
+    // Whichever store usually leads, an unmirrored write is missing from the one that did not get it.
+    const bool is_reversed = differs && !reason_in_flows(copy, *source) && is_behind(*source, copy);
+    ++book_.accounts[is_reversed ? *source : copy].compared;
+    if (is_reversed)
+      add(*source, copy, Anomaly::half_written, *wanted, *found, info);
+    else if (differs)
       add(copy, *source, reason(copy, *source).value_or(Anomaly::reordered), *found, *wanted, info);
   }
 
@@ -94,6 +100,26 @@ class KeyComparison {
              (!repair.only_absent || held(copy) == nullptr || held(source) == nullptr) &&
              value(copy, 0) != value(source, 0);
     });
+  }
+
+  bool is_behind(std::uint32_t account, std::uint32_t other) const {
+    return row(other) != nullptr &&
+           (row(account) == nullptr || row(account)->last.sequence < row(other)->last.sequence);
+  }
+
+  // A store that is no longer in use may lack the later writes of the other.
+  bool is_left_behind(std::uint32_t account, std::uint32_t other) const {
+    const Mirror* mirror = mirrors_.find(account, other, key_);
+    return mirror != nullptr && mirror->has_left(account) && is_behind(account, other);
+  }
+
+  // Only one of the stores was meant to get a write, at a time when they were to agree.
+  bool is_unmirrored(std::uint32_t copy, std::uint32_t source) const {
+    const Mirror* mirror = mirrors_.find(copy, source, key_);
+    const auto has_single_write = [&](std::uint32_t account) {
+      return row(account) != nullptr && row(account)->single_write != 0 && mirror->covers(row(account)->single_write);
+    };
+    return mirror != nullptr && (has_single_write(copy) || has_single_write(source));
   }
 
   // The row has the value of an event that precedes another one which it has had.
@@ -147,6 +173,12 @@ class KeyComparison {
 
   // What would explain a difference; nothing if the rows are not copies of each other.
   std::optional<Anomaly> reason(std::uint32_t copy, std::uint32_t source) const {
+    if (const std::optional<Anomaly> found = reason_in_flows(copy, source)) return found;
+    return is_unmirrored(copy, source) ? std::optional(Anomaly::half_written) : std::nullopt;
+  }
+
+  // The same, if the flows that wrote the rows show that they are copies.
+  std::optional<Anomaly> reason_in_flows(std::uint32_t copy, std::uint32_t source) const {
     if (row(copy) == nullptr && row(source) == nullptr) return std::nullopt;
     std::optional<Anomaly> worst;
     for (const auto& [having, lacking] : {std::pair(copy, source), std::pair(source, copy)}) {
@@ -189,29 +221,45 @@ class KeyComparison {
     if (last.node != kNoNode)
       first->text +=
           fmt::format("; last written by {} at {}", info.nodes[index(last.node)].name, kTurnClock.text(last.time));
-    first->blame(account.group, fmt::format(fmt::runtime(kReasons[static_cast<std::size_t>(anomaly)]), first->source));
+    const std::string_view behaviour = anomaly == Anomaly::half_written && !reason_in_flows(copy, source)
+                                           ? kUnmirroredReason
+                                           : kReasons[static_cast<std::size_t>(anomaly)];
+    first->blame(account.group, fmt::format(fmt::runtime(behaviour), first->source));
   }
 
   Book& book_;
   const Topology& topology_;
   const Findings& findings_;
   const Copies& copies_;
+  const Mirrors& mirrors_;
   const std::int64_t key_;
 };
 
+// The first store of a mirror is the source, unless the flows say otherwise.
+AccountSet all_sources_of(std::uint32_t copy, const Copies& copies, const Mirrors& mirrors) {
+  AccountSet sources = copies.sources_of(copy);
+  for (const Mirror& mirror : mirrors.all())
+    if (mirror.second == copy && mirror.from < mirror.to && !copies.leads(copy, mirror.first) &&
+        std::ranges::count(sources, mirror.first) == 0)
+      sources.insert(std::ranges::upper_bound(sources, mirror.first), mirror.first);
+  return sources;
+}
+
 }  // namespace
 
-void find_differences(Book& book, const Findings& findings, const Copies& copies, const RunInfo& info) {
+void find_differences(Book& book, const Findings& findings, const Copies& copies, const Mirrors& mirrors,
+                      const RunInfo& info) {
   std::vector<std::vector<std::int64_t>> written(book.accounts.size());
   for (std::size_t row = 0; row < copies.rows().all.size(); ++row)
     written[copies.rows().accounts[row]].push_back(copies.rows().all[row].last.key);
   for (std::uint32_t copy = 0; copy < written.size(); ++copy) {
-    const AccountSet sources = copies.sources_of(copy);
+    const AccountSet sources = all_sources_of(copy, copies, mirrors);
     std::vector<std::int64_t> keys = written[copy];
     for (const std::uint32_t source : sources) keys.insert(keys.end(), written[source].begin(), written[source].end());
     std::ranges::sort(keys);
     keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
-    for (const std::int64_t key : keys) KeyComparison(book, findings, copies, key).compare(copy, sources, info);
+    for (const std::int64_t key : keys)
+      KeyComparison(book, findings, copies, mirrors, key).compare(copy, sources, info);
   }
 }
 

@@ -3,10 +3,12 @@
 
 #include "ledger/audit.h"
 #include "ledger/copies.h"
+#include "ledger/mirrors.h"
 
 namespace orrery::ledger {
 
 // After all flows are concluded and the losses are counted. Adds `compared` and `differences` to the accounts.
-void find_differences(Book& book, const Findings& findings, const Copies& copies, const RunInfo& info);
+void find_differences(Book& book, const Findings& findings, const Copies& copies, const Mirrors& mirrors,
+                      const RunInfo& info);
 
 }  // namespace orrery::ledger

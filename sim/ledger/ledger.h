@@ -23,6 +23,8 @@ class Ledger final : public Sink, private Witness, private Journal {
   DataReport report();
   // After report().
   const LossTimes& loss_times() const { return book_.losses.times(); }
+  // By client: the requests that the application has refused.
+  const std::map<NodeId, std::int64_t>& declined() const { return declined_; }
 
   bool reads_traffic() const override { return false; }
   void on_start(const RunInfo& info) override {
@@ -44,6 +46,7 @@ class Ledger final : public Sink, private Witness, private Journal {
               bool is_fallback) override;
   void will_publish(NodeId service, const Origin& origin, std::optional<std::size_t> call) override;
   void will_write(NodeId target, const Origin& origin) override { tracer_.intended(target, origin); }
+  void mirrors(NodeId node, const Mirroring& mirroring) override { tracer_.mirrored(node, mirroring); }
   void published(NodeId producer, const StoredEvent& message, NodeId broker, std::string_view topic) override;
   void forwarded(NodeId consumer, const StoredEvent& event, IdempotencyKey effect) override {
     loops_.forwarded(event, effect, tracer_.act(consumer));
@@ -53,6 +56,7 @@ class Ledger final : public Sink, private Witness, private Journal {
   void handled(NodeId node, const StoredEvent& event, Handling handling) override;
   bool is_owed(const Origin& origin) override;
   void refused(NodeId reader, const StoredEvent& event) override { tracer_.refused(reader, event); }
+  void declined(NodeId client) override { ++declined_[client]; }
   void rebuilds(NodeId view, bool is_done) override;
   void had_effect(NodeId service, const Origin& origin, IdempotencyKey key, bool is_promised_once) override;
   void saga_began(NodeId node, IdempotencyKey saga, const Origin& cause) override {
@@ -105,6 +109,7 @@ class Ledger final : public Sink, private Witness, private Journal {
   HalfDone half_done_{book_};
   Background background_{book_, tracer_};
   Loops loops_{book_};
+  std::map<NodeId, std::int64_t> declined_;
   bool has_sagas_ = false;
   Instant last_fault_ = Instant::start();  // when one began or ended
 };

@@ -31,6 +31,13 @@ bool is_final(const Topology& topology, const Flow& flow, const Flow::Refusal& r
   });
 }
 
+// Nothing unless exactly one store is behind the server.
+std::optional<std::uint32_t> account_behind(const Topology& topology, NodeId server) {
+  const std::vector<const GroupSpec*> behind = stores_behind(*topology.of(server).group);
+  const GroupSpec* store = behind.size() == 1 ? Topology::store_of(*behind.front()) : nullptr;
+  return store != nullptr ? std::optional(topology.index_of(*store)) : std::nullopt;
+}
+
 }  // namespace
 
 Tracer::Tracer(Book& book, const World& world)
@@ -196,10 +203,14 @@ void Tracer::arrived(NodeId node, const Origin& origin) {
 
 void Tracer::intended(NodeId target, const Origin& origin) {
   Flow* flow = flows_.find(origin).flow;
-  const std::vector<const GroupSpec*> behind = stores_behind(*book_.topology.of(target).group);
-  const GroupSpec* store = behind.size() == 1 ? Topology::store_of(*behind.front()) : nullptr;
-  if (flow != nullptr && store != nullptr && std::ranges::count(flow->intended, book_.topology.index_of(*store)) == 0)
-    flow->intended.push_back(book_.topology.index_of(*store));
+  const std::optional<std::uint32_t> store = account_behind(book_.topology, target);
+  if (flow != nullptr && store && std::ranges::count(flow->intended, *store) == 0) flow->intended.push_back(*store);
+}
+
+void Tracer::mirrored(NodeId node, const Mirroring& mirroring) {
+  const std::optional<std::uint32_t> first = account_behind(book_.topology, mirroring.first),
+                                     second = account_behind(book_.topology, mirroring.second);
+  if (first && second && first != second) mirrors_.declare(node, *first, *second, mirroring, flows_.next());
 }
 
 void Tracer::hindered(const Origin& origin, const Obstacle& obstacle) {
@@ -294,7 +305,7 @@ void Tracer::close(Findings& findings) {
         !Topology::is_affected(*book_.topology[number].group, client_history::kGet))
       std::erase_if(book_.accounts[number].anomalies,
                     [](const DataAnomaly& one) { return one.anomaly == Anomaly::ignored; });
-  find_differences(book_, findings, copies_, *info_);
+  find_differences(book_, findings, copies_, mirrors_, *info_);
 }
 
 }  // namespace orrery::ledger

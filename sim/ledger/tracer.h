@@ -7,6 +7,7 @@
 
 #include "ledger/audit.h"
 #include "ledger/copies.h"
+#include "ledger/mirrors.h"
 #include "ledger/recent.h"
 
 namespace orrery::ledger {
@@ -39,6 +40,7 @@ class Tracer {
   // A side effect that is no retry.
   void had_effect(NodeId service, const Origin& origin);
   void intended(NodeId target, const Origin& origin);
+  void mirrored(NodeId node, const Mirroring& mirroring);
   void hindered(const Origin& origin, const Obstacle& obstacle);
   void failed(const FailedStep& step);
   void refused(NodeId reader, const StoredEvent& event);
@@ -62,6 +64,7 @@ class Tracer {
   const RunInfo* info_ = nullptr;
   Flows flows_{book_};
   Copies copies_{book_.topology};
+  Mirrors mirrors_;
   Recent<Places> effects_;           // by identity, store and key
   std::set<std::uint32_t> reached_;  // services that have had a side effect
 };

@@ -154,6 +154,7 @@ void Facade::on_start(Context& ctx) {
   callers_.start(ctx);
   for (const Call& call : values_.calls().subspan(1)) services_.push_back(ctx.group(call.target).front());
   if (const auto* kept = ctx.storage().read<std::vector<Route>>(kMapCell)) adopt(ctx, *kept);
+  if (!is_ignorant_) declare_mirrors(ctx);
   show(ctx);
 }
 
@@ -212,12 +213,27 @@ void Facade::adopt(Context& ctx, const std::vector<Route>& routes) {
     ctx.record(kRouteSet, services_[route], static_cast<std::int64_t>(now.step.stage), now.step.share, now.epoch);
   }
   if (!is_new) return;
+  declare_mirrors(ctx);
   std::vector<Route> kept;
   for (std::size_t route = 0; route < map_.size(); ++route) kept.push_back(map_[route]);
   ctx.storage().write(kMapCell, std::move(kept), kDefaultWireSize);
   ctx.storage().sync();
   for (std::vector<std::uint32_t>& waiting : waiting_)
     for (const std::uint32_t slot : std::exchange(waiting, {})) pass(ctx, slot);
+}
+
+void Facade::declare_mirrors(Context& ctx) const {
+  using enum Mirroring::State;
+  const NodeId legacy = ctx.group(values_.calls().front().target).front();
+  for (std::size_t route = 0; route < routes(); ++route) {
+    const Stage stage = map_[route].step.stage;
+    const Mirroring::State state = dual_writes_ == DualWrites::none || values_.has("captures") ? apart
+                                   : stage == Stage::legacy                                    ? only_first
+                                   : stage == Stage::retired                                   ? only_second
+                                                                                               : both;
+    const KeyShare keys{static_cast<std::int64_t>(routes()), static_cast<std::int64_t>(route)};
+    journal(ctx).mirrors(ctx.self(), {legacy, services_[route], keys, state});
+  }
 }
 
 void Facade::on_call(Context& ctx, NodeId from, const ServiceCall& call) {

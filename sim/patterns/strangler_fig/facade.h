@@ -115,6 +115,7 @@ class Facade : public Node, private CallOwner {
   void on_call(Context& ctx, NodeId from, const ServiceCall& call);
   void on_news(Context& ctx, NodeId from, const RouteNews& news);
   void adopt(Context& ctx, const std::vector<Route>& routes);
+  void declare_mirrors(Context& ctx) const;
   void take(Context& ctx, std::uint32_t slot);
   void pass(Context& ctx, std::uint32_t slot);
   void report(Context& ctx, NodeId controller);

@@ -56,6 +56,13 @@ Reconciler::Reconciler(const ParameterValues& values)
 
 void Reconciler::on_start(Context& ctx) {
   callers_.start(ctx);
+  const auto server = [&](std::int64_t call) {
+    return ctx.group(values_.calls()[static_cast<std::size_t>(call)].target).front();
+  };
+  const std::int64_t services = std::ssize(values_.calls()) - 1;
+  for (std::int64_t route = 0; route < services; ++route)
+    journal(ctx).mirrors(ctx.self(),
+                         {server(0), server(route + 1), {services, route}, Mirroring::State::compared, entities_});
   number_ = ctx.clock().nanoseconds();
   next_ = ctx.set_timer(kNextEntity, every_);
   ctx.expose(kDrifted, static_cast<std::int64_t>(drifted_.size()));
