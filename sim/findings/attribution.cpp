@@ -51,7 +51,7 @@ const Attribution::Surroundings& Attribution::around(const GroupSpec& group) con
 }
 
 Attribution::Nearness Attribution::nearness(const Strike& strike, const Onset& onset) const {
-  if (strike.is_idle) return Nearness::apart;
+  if (strike.is_idle && !onset.may_be_idle) return Nearness::apart;
   if (onset.place == nullptr) return stops_only_clients(strike) ? Nearness::unlikely : Nearness::on_path;
   const Surroundings& near = around(*onset.place);
   if (!strike.hits_any(near.component)) return Nearness::apart;

@@ -20,7 +20,8 @@ struct Onset {
   bool is_wait = false;      // errors are then an unlikely cause
   bool may_be_late = false;  // it can follow a fault that has long been over
   bool is_backlog = false;
-  Duration usual = {};  // of a request, as in Case
+  Duration usual = {};       // of a request, as in Case
+  bool may_be_idle = false;  // a fault that met no message can still take a majority
 };
 
 class Attribution {

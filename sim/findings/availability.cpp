@@ -13,7 +13,8 @@ Name share_field(const GroupSpec& group) { return group.kind->store.value_or(Sto
 AvailabilityLog::AvailabilityLog(const SystemGraph& system) : system_(system) {
   for (const GroupSpec& group : system.groups()) {
     const std::optional<LeaderRole> leadership = leadership_of(group);
-    if (leadership) leaders_.try_emplace(&group, group, *leadership);
+    const bool has_quorum = leadership || replication_of(*group.kind) == StoreRole::Replication::leaderless;
+    if (has_quorum) leaders_.try_emplace(&group, group, leadership);
     const bool tells_share = share_field(group) != Name();
     is_watched_.insert(is_watched_.end(), group.nodes.size(), leadership || tells_share ? 1 : 0);
   }

@@ -26,7 +26,7 @@ class AvailabilityLog {
   void add_fault(const Record& record, const FaultVictims& victims);
 
   const Node& node(NodeId id) const { return nodes_.at(index(id)); }
-  // nullptr if the group needs no leader.
+  // nullptr if the group needs neither a leader nor a quorum.
   const LeaderWatch* leaders(const GroupSpec& group) const;
 
  private:

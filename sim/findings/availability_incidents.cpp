@@ -1,4 +1,4 @@
-// The incidents of groups that lack a leader, have two, or cannot work when the run ends.
+// The incidents of groups that lack a leader or a quorum, have two leaders, or cannot work when the run ends.
 #include <algorithm>
 
 #include "findings/incident.h"
@@ -19,13 +19,20 @@ Sighting shortage_of(const GroupSpec& group, const Attendance& attendance) {
           .b = attendance.members};
 }
 
+const Strike* cause_of_period(const LeaderWatch::Period& period, const GroupSpec& group, const RunFacts& run) {
+  Onset onset{.place = &group, .time = period.begin, .may_be_late = true};
+  if (const Strike* strike = run.attribution.suspect(onset)) return strike;
+  onset.may_be_idle = period.lowest.is_short();
+  return run.attribution.suspect(onset);
+}
+
 // One part for each fault.
 void add_periods(Harm harm, std::span<const LeaderWatch::Period> periods, const GroupSpec& group, const RunFacts& run,
                  std::vector<Incident>& incidents) {
   const std::string metric(harm == Harm::no_leader ? kVacancyMetric : kRivalryMetric);
   std::vector<Incident> parts;
   for (const LeaderWatch::Period& period : periods) {
-    const Strike* strike = run.attribution.suspect({.place = &group, .time = period.begin, .may_be_late = true});
+    const Strike* strike = cause_of_period(period, group, run);
     auto part = std::ranges::find_if(parts, [&](const Incident& one) { return one.is_attributed_to(strike); });
     if (part == parts.end())
       part = parts.insert(part, Incident{{.kind = harm, .subject = group.name, .evidence = metric}, &group});
@@ -43,6 +50,20 @@ void add_periods(Harm harm, std::span<const LeaderWatch::Period> periods, const 
   }
   number_parts(parts, run);
   std::ranges::move(parts, std::back_inserter(incidents));
+}
+
+// Of a store without a leader. It is one group that cannot work, however often that happens.
+Incident lost_quorum(std::span<const LeaderWatch::Period> periods, const GroupSpec& group, const RunFacts& run) {
+  Incident incident{
+      {.kind = Harm::unavailable, .source = RunFinding::Source::state, .subject = group.name, .amount = 1}, &group};
+  std::vector<Episode>& episodes = incident.finding.episodes;
+  for (const LeaderWatch::Period& period : periods) {
+    if (episodes.size() < kEpisodesMax) episodes.push_back({period.begin, period.end, 0, period.end - period.begin});
+    episodes.back().last = period.end;
+    incident.attribute_to(cause_of_period(period, group, run));
+  }
+  incident.circumstances = {shortage_of(group, periods.front().lowest)};
+  return incident;
 }
 
 // The state of the system when the run ends, without the faults that were about to end anyway.
@@ -161,11 +182,16 @@ std::vector<Incident> availability_incidents(const RunFacts& run) {
   std::vector<Incident> incidents;
   const FinalState state(run);
   for (const GroupSpec& group : run.system.groups()) {
-    if (const LeaderWatch* leaders = run.availability.leaders(group)) {
-      add_periods(Harm::no_leader, leaders->vacancies(run.end), group, run, incidents);
-      add_periods(Harm::several_leaders, leaders->rivalries(run.end), group, run, incidents);
-    }
+    const LeaderWatch* watch = run.availability.leaders(group);
+    const std::vector<LeaderWatch::Period> vacancies =
+        watch != nullptr ? watch->vacancies(run.end) : std::vector<LeaderWatch::Period>();
     const std::optional<Sighting> obstacle = serves_others(group) ? state.obstacle_to(group) : std::nullopt;
+    if (watch != nullptr && watch->has_leader()) {
+      add_periods(Harm::no_leader, vacancies, group, run, incidents);
+      add_periods(Harm::several_leaders, watch->rivalries(run.end), group, run, incidents);
+    } else if (!vacancies.empty() && !obstacle) {
+      incidents.push_back(lost_quorum(vacancies, group, run));
+    }
     if (!obstacle) continue;
     const Instant since = state.since(group);
     Incident& incident = incidents.emplace_back(Incident{{.kind = Harm::unavailable,

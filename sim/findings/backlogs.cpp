@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "core/check.h"
-#include "findings/thresholds.h"
 #include "kit/node_kind.h"
 
 namespace orrery::findings {
@@ -36,10 +35,8 @@ BusiestNode BacklogLog::busiest_of(const GroupSpec& group) const {
 Backlog& BacklogLog::advance(Group& group, Instant now) const {
   if (group.steps.empty()) group.steps.push_back({Instant::at(polls_.step_after(Instant::start()))});
   while (group.steps.back().time < now) {
-    Backlog& last = group.steps.back();
-    for (const auto& [node, reader] : group.readers)
-      if (!reader.waiting.empty()) last.lag = std::max(last.lag, last.time - reader.waiting.front().time);
-    group.steps.push_back({last.time + polls_.step_after(last.time), group.length, {}, 0, group.length});
+    const Instant last = group.steps.back().time;
+    group.steps.push_back({last + polls_.step_after(last), group.length, group.length});
   }
   return group.steps.back();
 }
@@ -61,29 +58,12 @@ void BacklogLog::add(const LoadSample& sample) {
   ORRERY_CHECK(group.length >= 0, "no more work to leave a queue than has entered it");
   step.length = std::max(step.length, group.length);
   step.least = std::min(step.least, group.length);
-  if (!is_of_events) return;
-
-  auto& [arrived, waiting] = group.readers[sample.node];
-  if (added > 0) {
-    arrived += added;
-    step.arrivals += added;
-    // The longer the queue, the fewer arrivals are dated.
-    if (waiting.empty() || arrived - waiting.back().number > length / kDatedArrivals)
-      waiting.push_back({arrived, sample.time});
-  }
-  for (; !waiting.empty() && waiting.front().number <= arrived - length; waiting.pop_front())
-    step.lag = std::max(step.lag, sample.time - waiting.front().time);
 }
 
 void BacklogLog::finish(Instant end) {
   end_ = end;
   for (Workers& workers : workers_) add_work(workers, end);
-  for (auto& [spec, group] : groups_) {
-    advance(group, end).time = end;
-    // A step includes the events that still wait only once the next one has begun.
-    advance(group, end + Duration::nanoseconds(1));
-    group.steps.pop_back();
-  }
+  for (auto& [spec, group] : groups_) advance(group, end).time = end;
 }
 
 std::span<const Backlog> BacklogLog::of(const GroupSpec* group) const {

@@ -1,7 +1,6 @@
 // How much work waited at each group in each step of the run. It remembers no single event, so its memory is bounded.
 #pragma once
 
-#include <deque>
 #include <map>
 #include <vector>
 
@@ -15,9 +14,7 @@ namespace orrery::findings {
 struct Backlog {
   Instant time;             // the end of the step
   std::int64_t length = 0;  // over all nodes of the group
-  Duration lag = {};        // of a consumer, if it takes its events in the order of their arrival
-  std::int64_t arrivals = 0;
-  std::int64_t least = 0;  // the lowest length
+  std::int64_t least = 0;   // the lowest length
 };
 
 // The node of a consumer group whose workers were the busiest.
@@ -38,18 +35,9 @@ class BacklogLog {
   BusiestNode busiest_of(const GroupSpec& group) const;
 
  private:
-  struct Arrival {
-    std::int64_t number;
-    Instant time;
-  };
-  struct Reader {
-    std::int64_t arrived = 0;
-    std::deque<Arrival> waiting;  // a sample of them
-  };
   struct Group {
     std::int64_t length = 0;
     std::vector<Backlog> steps;
-    std::map<NodeId, Reader> readers;
   };
 
   struct Workers {

@@ -20,7 +20,7 @@ Incident damage_incident(Harm kind, const DataAccount& account, std::string_view
                      .blamed = first.blamed,
                      .setting = first.blamed_setting,
                      .risk = first.risk,
-                     .is_expected = first.is_chosen || first.is_expected}};
+                     .is_expected = first.is_expected}};
   if (first.is_dated)
     incident.finding.episodes.push_back({first.time, first.time});
   else if (first.time > Instant::start())
@@ -70,23 +70,32 @@ void add_anomalies(const DataAccount& account, std::vector<Incident>& incidents)
   }
 }
 
-Incident differences_of(const DataAccount& account) {
+Incident differences_of(const DataAccount& account, bool has_loss) {
   Incident incident = damage_incident(Harm::wrong_data, account, "data_differing", account.differences.front());
   incident.written.reset();
-  incident.is_by_product = std::ranges::all_of(account.differences, [](const DataAnomaly& one) {
+  const auto follows_from_loss = [](const DataAnomaly& one) {
     return one.anomaly == Anomaly::lost || one.anomaly == Anomaly::ignored;
-  });
+  };
+  incident.is_by_product = has_loss && std::ranges::all_of(account.differences, follows_from_loss);
+  incident.finding.is_expected = std::ranges::all_of(account.differences, &DataAnomaly::is_expected);
   return incident;
 }
 
-Incident duplicates_of(const DataAccount& account) {
+// A consumer that passes an event on, or keeps it in a view, is judged by what the repetition does there.
+bool has_own_effect(const GroupSpec* consumer) {
+  return consumer != nullptr && !is_view(*consumer->kind) && consumer->values.calls().empty() &&
+         consumer->linked(LinkType::publishes) == nullptr;
+}
+
+Incident duplicates_of(const DataAccount& account, const SystemGraph& system) {
   Incident incident =
       damage_incident(Harm::repeated_data, account, "data_duplicated", account.repeated.value_or(DataIncident()));
   if (account.first_duplicate != RecordId{}) {
     incident.finding.episodes = {{account.duplicates_begin, account.duplicates_end, account.duplicated}};
     incident.finding.record = account.first_duplicate;
   }
-  incident.is_by_product = account.role == "consumer";  // at-least-once delivery
+  if (account.role == "service") incident.finding.series = "double_effects";
+  incident.is_by_product = account.role == "consumer" && !has_own_effect(system.find(account.group));
   return incident;
 }
 
@@ -99,20 +108,16 @@ bool ends_behind(const DataAccount& account) {
 
 }  // namespace
 
-bool repeats_own_effect(const RunFinding& finding, const SystemGraph& system) {
-  const GroupSpec* group = system.find(finding.subject);
-  return finding.kind == Harm::repeated_data && group != nullptr && !is_view(*group->kind) &&
-         group->values.calls().empty() && group->linked(LinkType::publishes) == nullptr;
-}
-
-std::vector<Incident> data_incidents(const DataReport& data) {
+std::vector<Incident> data_incidents(const DataReport& data, const SystemGraph& system) {
+  const bool has_loss = std::ranges::any_of(
+      data.accounts, [](const DataAccount& one) { return !one.losses.empty() || one.count(Anomaly::ignored) > 0; });
   std::vector<Incident> incidents;
   for (const DataAccount& account : data.accounts) {
     add_losses(account, incidents);
     if (account.broken_saga)
       incidents.push_back(damage_incident(Harm::wrong_data, account, "sagas_broken", *account.broken_saga));
-    if (!account.differences.empty()) incidents.push_back(differences_of(account));
-    if (account.duplicated > 0) incidents.push_back(duplicates_of(account));
+    if (!account.differences.empty()) incidents.push_back(differences_of(account, has_loss));
+    if (account.duplicated > 0) incidents.push_back(duplicates_of(account, system));
     add_anomalies(account, incidents);
     if (ends_behind(account))
       incidents.emplace_back(damage_incident(Harm::backlog, account, "data_pending", {})).finding.is_ongoing = true;

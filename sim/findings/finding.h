@@ -97,7 +97,7 @@ struct RunFinding {
   std::string why = {};       // one sentence of mechanism; may be empty
 
   bool is_minor = false;     // too small or too usual to lead the result
-  bool is_expected = false;  // the scenario's expectations or settings allow it
+  bool is_expected = false;  // the scenario accepts it
 
   bool counts_requests() const { return source == Source::requests; }
   bool covers(Instant time) const { return from <= time && time < until; }

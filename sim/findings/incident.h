@@ -58,11 +58,10 @@ struct Series {
   };
   const Metric* metric = nullptr;
   const GroupSpec* group = nullptr;
-  double figure = 0;                        // of the whole run
-  bool can_be_drawn = false;                // over time
-  std::vector<Sample> samples = {};         // of the steps that have a figure
-  std::int64_t events = 0;                  // of a lag: how many were measured
-  Instant measured_until = Instant::max();  // a long run ends its measurement of lags early
+  double figure = 0;                 // of the whole run
+  bool can_be_drawn = false;         // over time
+  std::vector<Sample> samples = {};  // of the steps that have a figure
+  std::int64_t events = 0;           // of a lag: how many were measured
 };
 
 // Its failed, overdue and slow requests. Each cause has an incident of its own.
@@ -70,13 +69,11 @@ std::vector<Incident> request_incidents(const GroupSpec& client, const ClientLog
 // Gives the incident of the client's fallbacks the cause of most of them.
 void attribute_fallbacks(Incident& fallbacks, const ClientLog& log, const RunFacts& run);
 
-// Of the groups that lack a leader, have two, or cannot work when the run ends.
+// Of the groups that lack a leader or a quorum, have two leaders, or cannot work when the run ends.
 std::vector<Incident> availability_incidents(const RunFacts& run);
 
-// A consumer that passes an event on, or keeps it in a view, is judged by what the repetition does there.
-bool repeats_own_effect(const RunFinding& finding, const SystemGraph& system);
 // They are not yet attributed.
-std::vector<Incident> data_incidents(const DataReport& data);
+std::vector<Incident> data_incidents(const DataReport& data, const SystemGraph& system);
 // For the incidents of the ledger, the checkers and metrics without samples.
 void attribute_by_timing(Incident& incident, std::span<const Incident> attributed, const RunFacts& run);
 // For a loss whose first case has no fault, since a fault can multiply a loss that the design has begun. `writes`
@@ -88,8 +85,6 @@ void attribute_later_losses(Incident& loss, const std::map<Instant, std::int64_t
 bool is_in_ledger(const Metric& metric, const GroupSpec& group);
 // A consumer's lag has no fixed limit, so it is judged against its usual level.
 bool is_lag(const Metric& metric);
-// Continues a lag after Series::measured_until, with estimates from its group's backlog.
-void estimate_later_lags(Series& series, std::span<const Backlog> steps);
 // `incidents` must have those of the ledger and of growing queues.
 void add_metric_incidents(const Series& series, const RunFacts& run, std::vector<Incident>& incidents);
 

@@ -306,18 +306,6 @@ bool is_in_ledger(const Metric& metric, const GroupSpec& group) {
   return (metric.harm == Harm::lost_data || metric.harm == Harm::repeated_data) && data_metrics.concerns(*group.kind);
 }
 
-void estimate_later_lags(Series& series, std::span<const Backlog> steps) {
-  if (!is_lag(*series.metric)) return;
-  Instant polled = Instant::start();
-  for (const Backlog& step : steps) {
-    const Duration length = step.time - std::exchange(polled, step.time);
-    if (step.time <= series.measured_until) continue;
-    series.samples.push_back({step.time, static_cast<double>(step.lag.nanoseconds()), length});
-    series.figure = std::max(series.figure, series.samples.back().value);
-    series.events += step.arrivals;
-  }
-}
-
 void add_metric_incidents(const Series& series, const RunFacts& run, std::vector<Incident>& incidents) {
   const Metric& metric = *series.metric;
   ORRERY_CHECK(metric.harm != Harm::none, "a metric that declares a harm");

@@ -70,6 +70,7 @@ bool repeats(const Incident& incident, const Incident& other) {
     case Harm::high_latency: return is_same_incident && is_of_requests(told.kind);
     case Harm::backlog: return repeats_backlog(incident, other);
     case Harm::unavailable:
+      if (!own.is_ongoing) return told.kind == Harm::failed_requests && own.faults == told.faults;
       return told.is_ongoing && (own.subject == told.subject || (!own.faults.empty() && own.faults == told.faults));
     default: return false;
   }

@@ -109,7 +109,8 @@ std::vector<std::string> openings_of(const RunFinding& finding) {
 // The words after the harm, the fullest first. All of them have what a headline must say.
 std::vector<std::string> endings_of(const RunFinding& finding) {
   const std::string spared = finding.spares_reads && !finding.is_declined ? ", but no reads" : "";
-  if (finding.source == Source::state) return {" until the run ended"};
+  if (finding.source == Source::state)
+    return {finding.is_ongoing ? " until the run ended" : " " + period_text(finding), ""};
   if (finding.is_ongoing && is_of_leaders(finding.kind)) return {", " + period_text(finding), ", without recovery"};
   if (finding.is_ongoing && !finding.faults.empty() && !finding.episodes.empty() &&
       finding.kind >= Harm::failed_requests) {

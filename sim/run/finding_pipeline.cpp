@@ -18,7 +18,7 @@ namespace {
 
 // Those of the ledger, the checkers, the expectations and the growing queues.
 std::vector<findings::Incident> incidents_in(const RunResult& result, const SystemGraph& system) {
-  std::vector<findings::Incident> incidents = findings::data_incidents(result.data);
+  std::vector<findings::Incident> incidents = findings::data_incidents(result.data, system);
   for (const auto& [group, rate] : result.load.growing)
     incidents.push_back(
         {{.kind = Harm::backlog, .subject = group, .evidence = "queue_growth", .amount = rate, .is_ongoing = true}});
@@ -54,18 +54,18 @@ void note_saturation(findings::Incident& incident, const LoadFinding& load, cons
     finding.saturated = load.busiest;
 }
 
-// A queue has no figure if it includes events that were lost, which would seem to wait forever.
-bool is_queue_known(const GroupSpec* group, std::span<const findings::Series> whole) {
-  return std::ranges::any_of(whole, [&](const findings::Series& one) {
-    return one.group == group && one.metric->harm == Harm::backlog && one.figure > 0;
-  });
-}
-
 // A change that was lost seems to wait forever, until its reader finishes a later one.
 bool waits_only_for_losses(const RunFinding& finding, const DataReport& data) {
   if (finding.kind != Harm::backlog || !finding.is_ongoing || finding.resolution == Duration()) return false;
   const auto account = std::ranges::find(data.accounts, finding.subject, &DataAccount::group);
   return account != data.accounts.end() && account->pending == 0 && account->count("data_lost") > 0;
+}
+
+bool is_accepted_in(const RunResult& result, const RunFinding& finding) {
+  return std::ranges::any_of(result.harms, [&](const RunHarm& harm) {
+    return harm.status == RunHarm::Status::accepted && harm.metric == finding.evidence &&
+           harm.name.subject == finding.subject;
+  });
 }
 
 std::optional<findings::Incident> incident_of_idle_faults(const RunResult& result, const findings::FaultLog& log) {
@@ -92,15 +92,12 @@ std::vector<RunFinding> verdict_findings(const RunResult& result) {
   return all;
 }
 
-FindingPipeline::FindingPipeline(const Scenario& scenario, RunDetail detail)
+FindingPipeline::FindingPipeline(const Scenario& scenario)
     : scenario_(scenario),
-      is_sampled_(detail == RunDetail::findings && scenario.run_for > kWriteHistoryMax),
       signals_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values), scenario.faults,
                scenario.run_for),
-      queries_(detail == RunDetail::outline ? damage_queries(signals_.system())
-                                            : harm_queries(signals_.system(), is_sampled_)),
-      polled_(queries_.polled, polls_, scenario.placements.size(), false),
-      sampled_(queries_.sampled, polls_, scenario.placements.size(), is_sampled_) {
+      queries_(harm_queries(signals_.system())),
+      polled_(queries_.polled, polls_, scenario.placements.size()) {
   const SystemGraph& system = signals_.system();
   for (const Group& member : scenario.groups)
     if (const Group* leader = pod_leader(scenario, member.name))
@@ -131,16 +128,9 @@ std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const l
     if (one.finding.evidence == "data_lost" && one.strikes.empty())
       attribute_later_losses(one, losses.at(one.place), polls_, run);
   }
-  std::vector<findings::Series> whole;
-  whole.reserve(queries_.whole.size());
-  for (const MetricQuery& query : queries_.whole)
-    whole.push_back(series_of(query, metrics.figure(first_query++).value_or(0)));
   for (const findings::Series& series : polled_.series()) add_metric_incidents(series, run, incidents);
-  for (findings::Series series : sampled_.series()) {
-    if (is_queue_known(series.group, whole)) estimate_later_lags(series, run.backlogs.of(series.group));
-    add_metric_incidents(series, run, incidents);
-  }
-  for (const findings::Series& series : whole) add_metric_incidents(series, run, incidents);
+  for (const MetricQuery& query : queries_.whole)
+    add_metric_incidents(series_of(query, metrics.figure(first_query++).value_or(0)), run, incidents);
   for (findings::Incident& one : incidents) one.is_by_product |= waits_only_for_losses(one.finding, result.data);
   // A final check shares the cause of the damage or the lag that it finds.
   for (findings::Incident& one : incidents)
@@ -161,6 +151,7 @@ std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const l
     add_circumstances(one, incidents, run);
     complete_diagnosis(one, run);
     note_saturation(one, result.load, system);
+    one.finding.is_expected = one.finding.is_expected || is_accepted_in(result, one.finding);
     all.push_back(worded(one, scenario_, system, signals_.info()));
   }
   return all;

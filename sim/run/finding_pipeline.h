@@ -15,11 +15,10 @@ std::vector<RunFinding> verdict_findings(const RunResult& result);
 
 class FindingPipeline {
  public:
-  // With RunDetail::outline it omits the metrics of lags and stale reads, which cost the most.
-  FindingPipeline(const Scenario& scenario, RunDetail detail);
+  explicit FindingPipeline(const Scenario& scenario);
 
   // The run must feed these sinks, and measure these queries.
-  std::vector<Sink*> sinks() { return {&signals_, &polled_, &sampled_}; }
+  std::vector<Sink*> sinks() { return {&signals_, &polled_}; }
   const std::vector<MetricQuery>& queries() const { return queries_.whole; }
 
   // `result` is otherwise complete, and `metrics` has the answers from the position `first_query` on.
@@ -28,11 +27,10 @@ class FindingPipeline {
 
  private:
   const Scenario& scenario_;
-  const bool is_sampled_;  // as for PolledMetrics
   findings::Signals signals_;
   findings::Polls polls_{scenario_.run_for, scenario_.faults};
   HarmQueries queries_;
-  PolledMetrics polled_, sampled_;
+  PolledMetrics polled_;
 };
 
 }  // namespace orrery

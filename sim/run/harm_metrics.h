@@ -1,7 +1,7 @@
 // Measures the metrics that declare a harm, over the whole run and step by step.
 #pragma once
 
-#include <memory>
+#include <span>
 #include <vector>
 
 #include "findings/incident.h"
@@ -9,15 +9,11 @@
 
 namespace orrery {
 
-// The metrics of stale reads and lags remember every write. A sampled run forgets them after so many operations.
-inline constexpr std::int64_t kOperationsRemembered = 50'000;
-
 class PolledMetrics final : public Sink {
  public:
-  // With `is_sampled`, shares are then measured afresh, and all other metrics end.
-  PolledMetrics(std::vector<MetricQuery> queries, findings::Polls polls, std::size_t node_count, bool is_sampled);
+  PolledMetrics(std::span<const MetricQuery> queries, findings::Polls polls, std::size_t node_count);
 
-  bool reads_traffic() const override { return metrics_->reads_traffic(); }
+  bool reads_traffic() const override { return metrics_.reads_traffic(); }
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
   void on_finish(Instant end) override;
@@ -26,29 +22,20 @@ class PolledMetrics final : public Sink {
   const std::vector<findings::Series>& series() const { return series_; }
 
  private:
-  void begin_sample(std::size_t node_count);
-  void end_sample(Instant now);
   void poll(Instant now);
   Duration step() const { return polls_.step_after(polled_); }
 
-  const std::vector<MetricQuery> queries_;
   const findings::Polls polls_;
-  const bool is_sampled_;
-  RunInfo info_;
+  Metrics metrics_;  // has two for each query: one for the whole run, and one for each step
   std::vector<findings::Series> series_;
-  std::vector<std::size_t> measured_;  // the queries of this sample
-  std::unique_ptr<Metrics> metrics_;   // has two for each of those: one for the whole sample, and one for each step
-  Instant sampled_from_, polled_;
-  std::int64_t operations_ = 0;  // in this sample
+  Instant polled_, end_;
 };
 
 // The queries of a system's harms, by how they are measured.
 struct HarmQueries {
-  std::vector<MetricQuery> whole, polled, sampled;
+  std::vector<MetricQuery> whole, polled;
 };
-HarmQueries harm_queries(const SystemGraph& system, bool is_sampled);
-// Only those that a summary of runs needs: the failures and the damage that the ledger does not count.
-HarmQueries damage_queries(const SystemGraph& system);
+HarmQueries harm_queries(const SystemGraph& system);
 
 findings::Series series_of(const MetricQuery& query, double figure = 0);
 

@@ -12,6 +12,7 @@
 #include "kit/captions.h"
 #include "kit/phrase_text.h"
 #include "patterns/registry.h"
+#include "run/harm_watch.h"
 #include "services/metrics/data_report.h"
 
 namespace orrery {
@@ -22,20 +23,27 @@ struct HarmWords {
   std::string_view kind, phrase;
   int rank;
 };
-constexpr int kDamageRank = 1;
+constexpr int kDamageRank = 1, kLagRank = 7;
 constexpr HarmWords kHarmWords[] = {
     {HarmCount::kViolations, "the invariant {group} was violated {amount} time{s}", 0},
     {HarmCount::kExpectedViolations, "the invariant {group} was violated {amount} time{s}, as expected", 2},
     {HarmCount::kFailed, "{amount} request{s} from {group} failed", 3},
     {HarmCount::kOverdue, "{amount} request{s} from {group} became overdue, and the run ended without recovery", 4},
     {HarmCount::kDeclined, "the application declined {amount} request{s} from {group}", 5},
-    {HarmCount::kUnavailable, "{group} was unable to work when the run ended", 6}};
+    {HarmCount::kUnavailable, "{group} was unable to work", 6}};
+
+// Stale reads, or the age of a backlog.
+bool is_lag_of_data(const Metric* metric) {
+  return metric != nullptr &&
+         (metric->harm == Harm::stale_reads || (metric->harm == Harm::backlog && metric->unit == MetricUnit::duration));
+}
 
 // The phrase is empty if the kind is no harm.
 HarmWords words_of_harm(std::string_view kind) {
   const auto* known = std::ranges::find(kHarmWords, kind, &HarmWords::kind);
   if (known != std::end(kHarmWords)) return *known;
   const Metric* metric = find_metric(kind);
+  if (is_lag_of_data(metric)) return {kind, metric->finding, kLagRank};
   const bool is_damage = metric != nullptr && (metric->harm <= Harm::failed_requests || is_of_leaders(metric->harm) ||
                                                &family_of(*metric) == &data_metrics);
   return {kind, is_damage ? metric->finding : "", kDamageRank};
@@ -43,19 +51,18 @@ HarmWords words_of_harm(std::string_view kind) {
 
 // Empty if the kind is no damage.
 std::string_view damage_noun(std::string_view kind) {
-  constexpr std::pair<std::string_view, Harm> kOfLedger[] = {{"data_lost", Harm::lost_data},
-                                                             {"data_ignored", Harm::lost_data},
-                                                             {"data_duplicated", Harm::repeated_data},
-                                                             {"data_differing", Harm::wrong_data},
-                                                             {"sagas_overwritten", Harm::wrong_data}};
-  if (kind == "data_half_done" || kind == "sagas_broken") return "half-done operations";
+  constexpr std::pair<std::string_view, Harm> kOfLedger[] = {
+      {"data_lost", Harm::lost_data},           {"data_ignored", Harm::lost_data},
+      {"data_duplicated", Harm::repeated_data}, {"data_differing", Harm::wrong_data},
+      {"sagas_broken", Harm::wrong_data},       {"sagas_overwritten", Harm::wrong_data}};
   const Metric* metric = words_of_harm(kind).rank == kDamageRank ? find_metric(kind) : nullptr;
   Harm harm = metric != nullptr ? metric->harm : Harm::none;
   if (const Damage* damage = find_damage(kind)) harm = damage->harm;
   for (const auto& [name, of_ledger] : kOfLedger)
     if (name == kind) harm = of_ledger;
-  if (!is_of_data(harm)) return {};
-  return harm == Harm::lost_data ? "lost writes" : harm == Harm::repeated_data ? "repeated effects" : "wrong data";
+  if (kind == HarmCount::kViolations || kind == HarmCount::kExpectedViolations) harm = Harm::violation;
+  const std::optional<SevereHarm> severe = severe_harm_of(harm, kind);
+  return severe && is_damage(*severe) ? harm_nouns()[static_cast<std::size_t>(*severe)] : "";
 }
 
 // Empty if summaries do not tell the finding. Unexpected violations are taken from the invariants, because a finding
@@ -68,13 +75,16 @@ std::string_view harm_kind_of(const RunFinding& finding) {
   if (finding.kind == Harm::unavailable) return HarmCount::kUnavailable;
   const bool is_damage =
       finding.kind <= Harm::failed_requests || is_of_leaders(finding.kind) || finding.evidence == "data_set_aside";
-  return is_damage ? std::string_view(finding.evidence) : "";
+  return is_damage || is_lag_of_data(find_metric(finding.evidence)) ? std::string_view(finding.evidence) : "";
 }
 
 // "up to 152"
 std::string harm_amount_text(const HarmTally::Entry& entry) {
-  const Metric* metric = words_of_harm(entry.worst.kind).rank == kDamageRank ? find_metric(entry.worst.kind) : nullptr;
-  return (entry.least < entry.worst.amount ? "up to " : "") +
+  const int rank = words_of_harm(entry.worst.kind).rank;
+  const Metric* metric = rank == kDamageRank || rank == kLagRank ? find_metric(entry.worst.kind) : nullptr;
+  // The phrase of a lag has these words already.
+  const bool is_peak = metric != nullptr && metric->finding.find("up to {amount}") != std::string_view::npos;
+  return (entry.least < entry.worst.amount && !is_peak ? "up to " : "") +
          short_figure(metric != nullptr ? metric->unit : MetricUnit::count, entry.worst.amount);
 }
 
@@ -116,8 +126,8 @@ std::vector<HarmCount> harms_of(const RunResult& result) {
     const std::string_view kind = harm_kind_of(finding);
     if (kind.empty()) continue;
     auto& [amount, is_told] = sums[{kind, finding.kind == Harm::violation ? finding.evidence : finding.subject}];
-    amount += finding.amount;
-    is_told = is_told || is_notable(finding);
+    amount = finding.kind == Harm::backlog ? std::max(amount, finding.amount) : amount + finding.amount;
+    is_told = is_told || (is_notable(finding) && !finding.is_minor);
   }
   for (const auto& [harm, sum] : sums)
     if (sum.second && sum.first > 0) harms.push_back({std::string(harm.first), std::string(harm.second), sum.first});
@@ -135,8 +145,8 @@ std::string damage_clause(std::span<const HarmCount> harms) {
     if (is_damage(harm)) places[damage_noun(harm.kind)].insert(harm.subject);
   std::string text;
   for (const auto& [noun, groups] : places)
-    text += fmt::format("{}{} at {}{}", text.empty() ? ", with " : "; ", noun, *groups.begin(),
-                        groups.size() > 1 ? fmt::format(" and {} more", groups.size() - 1) : "");
+    text += fmt::format("{}{} {} {}{}", text.empty() ? ", with " : "; ", noun, noun == harm_nouns()[0] ? "of" : "at",
+                        *groups.begin(), groups.size() > 1 ? fmt::format(" and {} more", groups.size() - 1) : "");
   return text;
 }
 

@@ -1,5 +1,5 @@
-// The failed requests and the damage of many runs. Every summary of runs tells them from here, so that it says no less
-// than the findings of a single run.
+// The failed requests, the damage, the lags and the stale reads of many runs. Every summary of runs tells them from
+// here.
 #pragma once
 
 #include <cstddef>
@@ -35,7 +35,7 @@ std::vector<HarmCount> harms_of(const RunResult& result);
 // Whether the text can be a HarmCount::kind.
 bool is_harm_kind(std::string_view kind);
 
-// Whether the harm is lost, repeated, half-done or wrong data.
+// As for a SevereHarm.
 bool is_damage(const HarmCount& harm);
 // For a verdict: ", with repeated effects at cards and lost writes at db". Empty if none of the harms is damage.
 std::string damage_clause(std::span<const HarmCount> harms);
@@ -60,7 +60,7 @@ class HarmTally {
   void add(const std::string& part, std::uint64_t seed, const HarmCount& harm);
 
   bool is_empty() const { return entries_.empty(); }
-  // A list for each harm, with the worst part first. Violations come first, then damage, then requests.
+  // A list for each harm, with the worst part first. Violations come first, then damage, requests and lags.
   std::vector<std::vector<Entry>> harms() const;
   // A phrase for each harm, which names at most `parts_named` parts. Of many harms, the later ones are only counted,
   // except for the first of each kind.

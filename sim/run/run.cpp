@@ -282,7 +282,7 @@ class Judgement {
         summary_(summary_at(detail, scenario)),
         phases_(scenario, detail == RunDetail::all ? phases_of(scenario, plan.times) : std::vector<Phase>()),
         outline_(scenario, outline != nullptr && detail != RunDetail::verdict ? *outline : Outline(), plan.times),
-        findings_(detail != RunDetail::verdict ? std::make_unique<FindingPipeline>(scenario, detail) : nullptr),
+        findings_(detail != RunDetail::verdict ? std::make_unique<FindingPipeline>(scenario) : nullptr),
         metrics_(scenario.placements.size(), all_queries()),
         story_(Weight::story, [this](const StoryLine& line) { keep(line); }) {
     if (detail < RunDetail::findings) story_.tell_only_warnings();

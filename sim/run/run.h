@@ -27,8 +27,6 @@ enum class RunDetail {
   findings,  // also the other findings, the clients' metrics and the story
   all,       // also the main metrics, by phase too, and the breakers
 };
-// The metrics of stale reads and lags remember every write, so RunDetail::findings samples them in a longer run.
-inline constexpr Duration kWriteHistoryMax = Duration::seconds(900);
 
 struct RunRequest {
   std::uint64_t seed = 1;

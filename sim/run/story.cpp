@@ -99,8 +99,7 @@ void Story::on_start(const RunInfo& info) {
     const NodeKind* kind = find_node_kind(node.kind);
     return kind != nullptr && is_view(*kind);
   };
-  if (std::any_of(info.nodes.begin(), info.nodes.end(), is_copy) && info.end.since_start() <= kWriteHistoryMax)
-    read_ages_.emplace();
+  if (std::any_of(info.nodes.begin(), info.nodes.end(), is_copy)) read_ages_.emplace();
   missed_.assign(leadership_.size(), 0);
 }
 

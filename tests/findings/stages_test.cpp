@@ -106,7 +106,7 @@ TEST_CASE("backlogs: a fault is named only if the growth began with it, and a fi
     tiers.backlogs.add({.kind = LoadSample::Kind::backlog, .a = time - stuck_at + 1, .node = kApi, .time = ms(time)});
   tiers.backlogs.finish(ms(10'000));
   const GroupSpec* api = tiers.system.find("api");
-  CHECK(tiers.backlogs.of(api).back().lag == ms(10'000) - ms(stuck_at));
+  CHECK(tiers.backlogs.of(api).back().length == 10'000 - stuck_at);
   std::vector<Incident> incidents{
       {{.kind = Harm::backlog, .source = RunFinding::Source::ledger, .is_ongoing = true}, api},
       {{.kind = Harm::violation, .source = RunFinding::Source::invariant, .episodes = {{ms(9999), ms(9999)}}}, api}};
@@ -196,7 +196,7 @@ TEST_CASE("losses: a finding counts all that a store lacks, and begins with the 
     data.accounts[0].losses = {later};
     data.accounts[1].losses = {earlier};
   }
-  const auto incidents = data_incidents(data);
+  const auto incidents = data_incidents(data, SystemGraph());
   REQUIRE(incidents.size() == 1);
   CHECK(incidents[0].finding.amount == 24);
   CHECK(incidents[0].finding.risk == "earlier");

@@ -91,7 +91,7 @@ RunBody Reruns::body_of(const Rerun& rerun) const {
     RunRequest request;
     request.seed = report_.seed + rerun.seed_offset;
     request.outline = &outline;
-    if (changed.run_for <= kWriteHistoryMax) request.detail = RunDetail::findings;
+    request.detail = RunDetail::findings;
     request.tells_story = false;
     return run_scenario(changed, request);
   };

@@ -21,7 +21,6 @@
 #include "output/interrupt.h"
 #include "run/badge.h"
 #include "run/comparisons.h"
-#include "run/harm_metrics.h"
 #include "run/launch.h"
 #include "run/narrator.h"
 #include "run/programs.h"
@@ -301,7 +300,8 @@ tl::expected<RunPlan, std::string> plan_run(const RunOptions& options) {
 }
 
 bool may_need_much_memory(const RunPlan& plan) {
-  return std::ranges::any_of(plan.scenarios, [](const Scenario& one) { return one.run_for > kWriteHistoryMax; });
+  static constexpr Duration kLongRun = Duration::seconds(900);
+  return std::ranges::any_of(plan.scenarios, [](const Scenario& one) { return one.run_for > kLongRun; });
 }
 
 std::string replay_command(const RunOptions& options, const std::string& variant, std::uint64_t seed) {
@@ -313,26 +313,16 @@ nlohmann::ordered_json results_json(const RunPlan& plan, const Outline& outline,
                                     const std::vector<ExpectationFinding>& comparisons) {
   const RunOptions& options = plan.options;
   nlohmann::ordered_json runs = nlohmann::ordered_json::array();
-  ExitCode code = ExitCode::held;
-  Verdict verdict = Verdict::held;
-  for (const RunResult& result : results) {
-    const Verdict one = verdict_of(result);
-    if (worse(code, exit_code(one)) != code) verdict = one;
-    code = worse(code, exit_code(one));
+  for (const RunResult& result : results)
     runs.push_back(judged_json(*std::ranges::find(plan.scenarios, result.variant, &Scenario::variant), result));
-  }
-  for (const ExpectationFinding& found : comparisons) {
-    const ExitCode one = exit_code(found.finding.verdict);
-    if (worse(code, one) != code) verdict = found.finding.verdict;
-    code = worse(code, one);
-  }
   nlohmann::ordered_json json{
       {"scenario", plan.scenarios.front().name},
       {"seed", options.seed},
-      {"verdict", verdict_text(verdict)},
+      {"verdict", verdict_text(verdict_of(results, comparisons))},
       {"result", sentence_text(outline.sentence, results, all_held(comparisons), outline.faults)},
       {"runs", std::move(runs)},
       {"comparisons", comparisons_json(comparisons)}};
+  if (const std::string line = HarmNames(results).accept_line(); !line.empty()) json["accept_line"] = line;
   if (!options.fingerprint.empty()) json["reproduced"] = results.front().fingerprint == options.fingerprint;
   return json;
 }
@@ -407,11 +397,6 @@ ExitCode run_plan(const RunPlan& plan, RunObserver* observer) {
     print(short_end_text(results, comparisons, paint, run_page(options)) + run_files);
   else
     print(result_text(options, plan, outline, results, comparisons, paint) + run_files);
-  if (request.detail == RunDetail::findings && std::ranges::any_of(results, [](const RunResult& one) {
-        return one.planned_end.since_start() > kWriteHistoryMax && one.data.acknowledged > 0;
-      }))
-    print(fmt::format("Sampled      after {} operations, stale reads and lags are estimated; --metrics is exact\n",
-                      short_figure(MetricUnit::count, kOperationsRemembered)));
   for (const RunResult& result : results)
     if (!result.run_file_error.empty()) complain(result.run_file_error, "run");
   if (options.fingerprint.empty() || results.front().fingerprint == options.fingerprint) return code;

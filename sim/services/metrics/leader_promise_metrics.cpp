@@ -10,10 +10,11 @@ namespace {
 constexpr Metric kOfLeaderPromise[] = {
     {.name = kVacancyMetric,
      .unit = MetricUnit::duration,
-     .help = "Total length of the periods in which a group, or one of its replica sets or partitions, has no working "
-             "leader for more than twice the time of an ordinary election. A leader or primary works if it runs and "
-             "reaches as many members as it needs, such as a majority. The beginning of a period counts in the window "
-             "in which it passes that limit",
+     .help =
+         "Total length of the periods in which a group, or one of its replica sets or partitions, has no working "
+         "leader. A leader or primary works if it runs and reaches as many members as it needs, such as a majority. "
+         "A period counts if the group lacks those members at any time, or if it lasts more than twice as long as "
+         "an ordinary election. Its beginning counts in the window in which that happens",
      .caption = {"total time without a working leader[ in ]", Aggregation::total, Better::zero},
      .harm = Harm::no_leader,
      .finding = "{group} had no {role} for {amount}"},
@@ -49,17 +50,17 @@ class LeaderPromiseMeasure final : public Measure {
     for (auto& [group, watch] : watches_) watch.take_fault(record, victims);
   }
   std::optional<double> figure(std::string_view metric, std::string_view /*statistic*/) const override {
-    const bool is_of_vacancies = metric == kVacancyMetric;
-    Duration total;
-    for (const auto& [group, watch] : watches_) {
-      const Duration limit = is_of_vacancies ? watch.vacancy_limit() : watch.rivalry_limit();
-      // The beginning of a period counts when the limit is passed, so no later event changes a window.
-      for (const LeaderWatch::Period& one : is_of_vacancies ? watch.vacancies(end()) : watch.rivalries(end())) {
-        const Instant known = one.begin + limit;
-        total = total + window().overlap(known, one.end) + (window().contains(known) ? limit : Duration());
-      }
-    }
-    return static_cast<double>(total.nanoseconds());
+    const auto total_until = [&](Instant time) {
+      const Instant until = std::min(time, end());
+      Duration total;
+      for (const auto& [group, watch] : watches_)
+        for (const LeaderWatch::Period& one :
+             metric == kVacancyMetric ? watch.vacancies(until) : watch.rivalries(until))
+          total = total + (one.end - one.begin);
+      return total;
+    };
+    // The beginning of a period counts when it is known to be harm, so no later event changes a window.
+    return static_cast<double>((total_until(window().end) - total_until(window().begin)).nanoseconds());
   }
 
  private:

@@ -4,6 +4,7 @@
 
 #include "core/check.h"
 #include "faults/fault.h"
+#include "services/events/partition_placement.h"
 
 namespace orrery {
 
@@ -21,21 +22,28 @@ Word leading_role_of(const NodeKind& kind) {
   return {kLeaderRole};
 }
 
-// Opens or closes a period, and keeps it if it was longer than the limit.
+LeaderWatch::Period ongoing(LeaderWatch::Period period, Instant now) {
+  period.end = now;
+  period.is_ongoing = true;
+  return period;
+}
+
+// Opens or closes a period, and keeps it if it was harm. It is harm at the latest when it has outlasted the limit.
 void follow_period(std::optional<LeaderWatch::Period>& open, bool holds, Instant now, Duration limit,
                    std::vector<LeaderWatch::Period>& ended) {
-  if (holds && !open) open = {now, now};
+  if (holds && !open) open = {now, now, now + limit};
   if (holds || !open) return;
   open->end = now;
-  if (now - open->begin > limit) ended.push_back(*open);
+  if (open->known < now) ended.push_back(*open);
   open.reset();
 }
 
 }  // namespace
 
-LeaderWatch::LeaderWatch(const GroupSpec& group, LeaderRole leadership)
+LeaderWatch::LeaderWatch(const GroupSpec& group, std::optional<LeaderRole> leadership)
     : group_(group),
-      leadership_(leadership),
+      has_leader_(leadership.has_value()),
+      leadership_(leadership.value_or(LeaderRole())),
       leading_role_(leading_role_of(*group.kind)),
       set_size_(replica_set_nodes(group)),
       needed_(instances_needed(group)),
@@ -43,7 +51,7 @@ LeaderWatch::LeaderWatch(const GroupSpec& group, LeaderRole leadership)
 
 bool LeaderWatch::reads(RecordKind kind, NameId name) const {
   using enum RecordKind;
-  if (kind == state) return name == kRoleField.id();
+  if (kind == state) return has_leader_ && name == kRoleField.id();
   if (kind == event) return name == leadership_.members_told.id() || name == leadership_.partition_led.id();
   return kind == started || kind == restarted || kind == resumed || kind == crashed || kind == paused;
 }
@@ -51,9 +59,20 @@ bool LeaderWatch::reads(RecordKind kind, NameId name) const {
 // A post exists from the start of its first node, so the time that a process takes to start is no vacancy.
 LeaderWatch::Post& LeaderWatch::post_of(NodeId node) {
   const std::size_t set = position_of(node) / set_size_;
+  if (leadership_.partition_led != Name()) return post_of_partition(0);
+  const auto [post, is_new] = posts_.try_emplace(static_cast<std::int64_t>(set));
   const std::span<const NodeId> rest = std::span(group_.nodes).subspan(set * set_size_);
-  return posts_.try_emplace(static_cast<std::int64_t>(set), Post{rest.first(std::min(set_size_, rest.size()))})
-      .first->second;
+  if (is_new) std::ranges::copy(rest.first(std::min(set_size_, rest.size())), std::back_inserter(post->second.nodes));
+  return post->second;
+}
+
+LeaderWatch::Post& LeaderWatch::post_of_partition(std::int64_t partition) {
+  const auto [post, is_new] = posts_.try_emplace(partition);
+  const auto brokers = static_cast<std::int32_t>(group_.nodes.size());
+  for (std::int32_t nth = 0; is_new && nth < group_.values.integer("replication_factor"); ++nth)
+    post->second.nodes.push_back(group_.nodes[static_cast<std::size_t>(
+        replica_of(static_cast<std::int32_t>(partition), nth, brokers, slot_of(group_, {}).count))]);
+  return post->second;
 }
 
 void LeaderWatch::take(const Record& record) {
@@ -67,7 +86,7 @@ void LeaderWatch::take(const Record& record) {
 
 void LeaderWatch::take_event(const Record& record) {
   if (record.name == leadership_.partition_led.id()) {
-    Post& post = posts_.try_emplace(record.a, Post{group_.nodes}).first->second;
+    Post& post = post_of_partition(record.a);
     if (record.b < post.epoch) return;
     post.epoch = record.b;
     post.history.appoint(record);
@@ -82,10 +101,13 @@ void LeaderWatch::take_event(const Record& record) {
 void LeaderWatch::take_life_cycle(const Record& record) {
   const bool stops = record.kind == RecordKind::crashed || record.kind == RecordKind::paused;
   is_running_[position_of(record.node)] = !stops;
+  if (stops)
+    stopped_.insert(record.node);
+  else
+    stopped_.erase(record.node);
   const auto follow = [&](Post& post) {
     post.history.follow(record, leading_role_);
     update(post, record.time);
-    if (stops) note_attendance(post);
   };
   Post& own = post_of(record.node);
   if (set_size_ < group_.nodes.size()) return follow(own);
@@ -104,10 +126,7 @@ void LeaderWatch::take_fault(const Record& record, const FaultVictims& victims) 
     cuts_.push_back(std::move(cut));
   else if (const auto ended = std::ranges::find(cuts_, cut); ended != cuts_.end())
     cuts_.erase(ended);
-  for (auto& [number, post] : posts_) {
-    update(post, record.time);
-    note_attendance(post);
-  }
+  for (auto& [number, post] : posts_) update(post, record.time);
 }
 
 bool LeaderWatch::is_member(NodeId node) const { return !members_ || (*members_ >> position_of(node) & 1) != 0; }
@@ -144,7 +163,7 @@ LeaderWatch::Attendance LeaderWatch::best_attendance(const Post& post) const {
 }
 
 bool LeaderWatch::works(NodeId leader, const Post& post) const {
-  return are_connected(leader, leader) && (needed_ == 1 || !attendance_at(leader, post).is_short());
+  return are_connected(leader, leader) && ((needed_ == 1 && !members_) || !attendance_at(leader, post).is_short());
 }
 
 std::vector<NodeId> LeaderWatch::working_leaders() const {
@@ -161,46 +180,70 @@ void LeaderWatch::update(Post& post, Instant now) {
     if (works(leader, post)) working.push_back(leader);
     if (working.size() == 2) break;
   }
-  follow_period(post.vacancy, working.empty(), now, vacancy_limit(), vacancies_);
+  if (post.vacancy) post.vacancy = vacancy_at(post, now);
+  post.shortage = working.empty() ? shortage_of(post) : Attendance();
+  post.short_since = now;
+  follow_period(post.vacancy, has_leader_ ? working.empty() : post.shortage.is_short(), now,
+                leadership_.election * kElectionsPerVacancy, vacancies_);
   if (!leadership_.handover) return;
-  follow_period(post.rivalry, working.size() == 2, now, rivalry_limit(), rivalries_);
+  follow_period(post.rivalry, working.size() == 2, now, *leadership_.handover, rivalries_);
   if (post.rivalry) std::tie(post.rivalry->first, post.rivalry->second) = std::pair(working[0], working[1]);
 }
 
-void LeaderWatch::note_attendance(Post& post) const {
-  if (!post.vacancy) return;
-  Attendance& lowest = post.vacancy->lowest;
-  if (const Attendance now = best_attendance(post);
-      now.is_short() && (!lowest.is_short() || now.present < lowest.present))
-    lowest = now;
+// Members that have yet to start are no shortage by themselves.
+LeaderWatch::Attendance LeaderWatch::shortage_of(const Post& post) const {
+  if (stopped_.empty() && cuts_.empty()) return {};
+  const auto is_hindered = [&](NodeId node) {
+    const auto is_cut = [&](const Cut& cut) {
+      const auto is_in = [&](const std::set<NodeId>& side) {
+        return std::ranges::any_of(post.nodes, [&](NodeId other) { return side.contains(other); });
+      };
+      return cut.from.contains(node) && (cut.to.empty() || is_in(cut.to));
+    };
+    return stopped_.contains(node) || std::ranges::any_of(cuts_, is_cut);
+  };
+  if (std::ranges::none_of(post.nodes, is_hindered)) return {};
+  const Attendance best = best_attendance(post);
+  return best.is_short() ? best : Attendance();
 }
 
-Duration LeaderWatch::vacancy_limit() const { return leadership_.election * kElectionsPerVacancy; }
+// A shortage within one instant, as between two Records of a restart, takes no time.
+LeaderWatch::Period LeaderWatch::vacancy_at(const Post& post, Instant now) {
+  Period vacancy = post.vacancy.value_or(Period());
+  if (!post.shortage.is_short() || now <= post.short_since) return vacancy;
+  vacancy.known = std::min(vacancy.known, post.short_since);
+  if (!vacancy.lowest.is_short() || post.shortage.present < vacancy.lowest.present) vacancy.lowest = post.shortage;
+  return vacancy;
+}
 
-std::vector<LeaderWatch::Period> LeaderWatch::merged(std::vector<Period> ended, std::optional<Period> Post::* open,
-                                                     Duration limit, Instant now) const {
-  for (const auto& [number, post] : posts_) {
-    const std::optional<Period>& period = post.*open;
-    if (period && now - period->begin > limit)
-      ended.push_back({period->begin, now, true, period->lowest, period->first, period->second});
-  }
+std::vector<LeaderWatch::Period> LeaderWatch::merged(std::vector<Period> periods, Instant now) {
   std::multimap<Instant, Period> in_order;
-  for (const Period& one : ended) in_order.emplace(one.begin, one);
+  for (Period& one : periods) {
+    one.end = std::min(one.end, now);
+    if (one.known < one.end) in_order.emplace(one.begin, one);
+  }
   std::vector<Period> all;
   for (const auto& [begin, one] : in_order) {
     if (all.empty() || all.back().end < begin) all.push_back(one);
     all.back().end = std::max(all.back().end, one.end);
     all.back().is_ongoing |= one.is_ongoing;
+    if (!all.back().lowest.is_short()) all.back().lowest = one.lowest;
   }
   return all;
 }
 
 std::vector<LeaderWatch::Period> LeaderWatch::vacancies(Instant now) const {
-  return merged(vacancies_, &Post::vacancy, vacancy_limit(), now);
+  std::vector<Period> all = vacancies_;
+  for (const auto& [number, post] : posts_)
+    if (post.vacancy) all.push_back(ongoing(vacancy_at(post, now), now));
+  return merged(std::move(all), now);
 }
 
 std::vector<LeaderWatch::Period> LeaderWatch::rivalries(Instant now) const {
-  return merged(rivalries_, &Post::rivalry, rivalry_limit(), now);
+  std::vector<Period> all = rivalries_;
+  for (const auto& [number, post] : posts_)
+    if (post.rivalry) all.push_back(ongoing(*post.rivalry, now));
+  return merged(std::move(all), now);
 }
 
 LeaderWatch::Attendance LeaderWatch::attendance() const {
@@ -208,7 +251,6 @@ LeaderWatch::Attendance LeaderWatch::attendance() const {
   for (const auto& [number, post] : posts_) {
     const Attendance own = best_attendance(post);
     if (&post == &posts_.begin()->second || own.present < lowest.present) lowest = own;
-    if (set_size_ == group_.nodes.size()) break;  // all partitions have the same nodes
   }
   return lowest;
 }

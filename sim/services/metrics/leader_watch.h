@@ -1,7 +1,8 @@
 // Follows the promise of a group to have exactly one leader. Metrics and findings both read it.
 //
 // A leader works if it runs, is not isolated, and reaches as many members as its group needs. So a leader that has lost
-// its majority counts as none, although it still believes that it leads.
+// its majority counts as none, although it still believes that it leads. An ordinary election is no harm, but any
+// time without enough members is.
 #pragma once
 
 #include <map>
@@ -24,14 +25,16 @@ class LeaderWatch {
   // A time without a leader, or with several.
   struct Period {
     Instant begin, end;
+    Instant known;  // from when on it is harm, if it lasts beyond that
     bool is_ongoing = false;
     Attendance lowest = {};                    // of a vacancy; it is set only if it was short
     NodeId first = kNoNode, second = kNoNode;  // of a rivalry: two of the leaders
   };
 
-  // The group outlives the watch.
-  LeaderWatch(const GroupSpec& group, LeaderRole leadership);
+  // The group outlives the watch. Without a leadership, a vacancy is a time without enough members.
+  LeaderWatch(const GroupSpec& group, std::optional<LeaderRole> leadership);
 
+  bool has_leader() const { return has_leader_; }
   const LeaderRole& leadership() const { return leadership_; }
   bool reads(RecordKind kind, NameId name) const;
   // For a Record of one of the group's nodes.
@@ -39,11 +42,9 @@ class LeaderWatch {
   void take_fault(const Record& record, const FaultVictims& victims);
 
   // Both are in order and do not overlap. They leave out what an ordinary election or handover explains.
+  // `now` can be an earlier time, and gives the periods as they were known then.
   std::vector<Period> vacancies(Instant now) const;
   std::vector<Period> rivalries(Instant now) const;
-  // A period counts once it has lasted longer than this.
-  Duration vacancy_limit() const;
-  Duration rivalry_limit() const { return leadership_.handover.value_or(Duration()); }
   // Of all replica sets and partitions, now.
   std::vector<NodeId> working_leaders() const;
   // Of the replica set that is furthest from having enough members now.
@@ -52,10 +53,12 @@ class LeaderWatch {
  private:
   // What needs a leader: a replica set, or a partition.
   struct Post {
-    std::span<const NodeId> nodes;
+    std::vector<NodeId> nodes;
     LeaderHistory history = {};
     std::int64_t epoch = 0;
     std::optional<Period> vacancy = {}, rivalry = {};
+    Attendance shortage = {};  // it is set only while too few members can work together
+    Instant short_since = {};
   };
   struct Cut {
     NameId fault;
@@ -65,6 +68,7 @@ class LeaderWatch {
 
   std::size_t position_of(NodeId node) const { return index(node) - index(group_.nodes.front()); }
   Post& post_of(NodeId node);
+  Post& post_of_partition(std::int64_t partition);
   void take_event(const Record& record);
   void take_life_cycle(const Record& record);
   bool is_member(NodeId node) const;
@@ -73,16 +77,20 @@ class LeaderWatch {
   Attendance best_attendance(const Post& post) const;
   bool works(NodeId leader, const Post& post) const;
   void update(Post& post, Instant now);
-  void note_attendance(Post& post) const;
-  std::vector<Period> merged(std::vector<Period> ended, std::optional<Period> Post::* open, Duration limit,
-                             Instant now) const;
+  Attendance shortage_of(const Post& post) const;
+  // It leaves out those that are not known to be harm by `now`.
+  static std::vector<Period> merged(std::vector<Period> periods, Instant now);
+  // The open vacancy, with what the shortage since the last update adds to it.
+  static Period vacancy_at(const Post& post, Instant now);
 
   const GroupSpec& group_;
+  const bool has_leader_;
   const LeaderRole leadership_;
   const Word leading_role_;
   const std::size_t set_size_;
   const std::int64_t needed_;
   std::vector<bool> is_running_;          // by position
+  std::set<NodeId> stopped_;              // crashed or paused
   std::optional<std::uint64_t> members_;  // a bit for each position, once the group has told them
   std::int64_t members_version_ = 0;
   std::map<std::int64_t, Post> posts_;

@@ -1,5 +1,7 @@
 #include "services/metrics/staleness_metrics.h"
 
+#include <algorithm>
+
 #include "core/check.h"
 #include "kit/node_kind.h"
 
@@ -45,29 +47,47 @@ constexpr Metric kOfStaleness[] = {
      .caption = {"number of versions that reads[ by ] lag", Aggregation::trailing, Better::lower}},
 };
 
+bool has_mix(const NodeKind& kind) { return kind.has_operations && kind.parameters->find("mix") != nullptr; }
+
+// Its calls are operations of its own. A server's reads are part of its client's operation.
+bool is_worker(const NodeKind& kind) { return originates_requests(kind) && !kind.has_operations && !kind.server; }
+
 }  // namespace
 
-constinit const MetricFamily staleness_metrics{
-    "versioned reads and writes",
-    [](const NodeKind& kind) { return kind.has_operations && kind.parameters->find("mix") != nullptr; }, kOfStaleness,
-    make_measure<StalenessMeasure>};
+constinit const MetricFamily staleness_metrics{"versioned reads and writes",
+                                               [](const NodeKind& kind) { return has_mix(kind) || is_worker(kind); },
+                                               kOfStaleness, make_measure<StalenessMeasure>};
+
+bool has_versioned_reads(const GroupSpec& group) {
+  const auto reads = [&](const Call& call) {
+    return std::ranges::count(group.kind->caller->sends(group.values, call), client_history::kGet) > 0;
+  };
+  return has_mix(*group.kind) || (is_worker(*group.kind) && std::ranges::any_of(group.values.calls(), reads));
+}
 
 void StalenessMeasure::on_system(const SystemGraph& system) {
   history_of_ = histories_of_nodes(system);
   histories_.resize(system.groups().size());
+  is_read_.assign(histories_.size(), false);
+  for (const GroupSpec& group : system.groups())
+    if (has_versioned_reads(group)) is_read_[history_of_[index(group.nodes.front())]] = true;
 }
 
 void StalenessMeasure::on_record(const Record& record) {
-  if (keeps_history_at(record.time))
-    latest_ = histories_[index(record.node) < history_of_.size() ? history_of_[index(record.node)] : 0].follow(record);
+  // A read that began in the window can end after it, so the history goes on.
+  if (keeps_history_at(window().date_of_request(Instant::start(), record.time))) {
+    const std::uint32_t history = index(record.node) < history_of_.size() ? history_of_[index(record.node)] : 0;
+    latest_ = is_read_[history] ? histories_[history].follow(record) : std::nullopt;
+  }
   const std::optional<ReadAge>& read = history_keeper<StalenessMeasure>().latest_;
   if (!read || !nodes().contains(record.node)) return;
-  if (read->versions > 0) stale_.add(record.time);
-  versions_.add(record.time, read->versions);
-  age_.add(record.time, read->age.nanoseconds());
-  if (read->is_of_own) of_own_.add(record.time);
-  if (read->misses_own) own_missed_.add(record.time);
-  if (read->goes_back) gone_back_.add(record.time);
+  const Instant date = window().date_of_request(read->began, record.time);
+  if (read->versions > 0) stale_.add(date);
+  versions_.add(date, read->versions);
+  age_.add(date, read->age.nanoseconds());
+  if (read->is_of_own) of_own_.add(date);
+  if (read->misses_own) own_missed_.add(date);
+  if (read->goes_back) gone_back_.add(date);
 }
 
 std::optional<double> StalenessMeasure::figure(std::string_view metric, std::string_view statistic) const {
@@ -85,14 +105,14 @@ Histogram StalenessMeasure::histogram(std::string_view metric) const {
 
 std::optional<FigureRange> StalenessMeasure::range(std::string_view metric, std::string_view statistic,
                                                    std::span<const OpenRequest> open) const {
-  const std::int64_t overdue = std::ranges::count_if(open, [&](const OpenRequest& request) {
+  const std::int64_t hung = std::ranges::count_if(open, [&](const OpenRequest& request) {
     return request.may_succeed_late() && nodes().contains(request.client) &&
            request.operation == client_history::kGet.id();
   });
-  if (metric == "stale_reads") return range_of_share(stale_.total(), age_.count(), overdue);
-  if (metric == "reads_gone_back") return range_of_share(gone_back_.total(), age_.count(), overdue);
-  if (metric == "own_writes_missed") return range_of_share(own_missed_.total(), of_own_.total(), overdue);
-  return range_of_statistic(histogram(metric), statistic, overdue);
+  if (metric == "stale_reads") return range_of_share(stale_.total(), age_.count(), hung);
+  if (metric == "reads_gone_back") return range_of_share(gone_back_.total(), age_.count(), hung);
+  if (metric == "own_writes_missed") return range_of_share(own_missed_.total(), of_own_.total(), hung);
+  return range_of_statistic(histogram(metric), statistic, hung);
 }
 
 }  // namespace orrery

@@ -1,4 +1,4 @@
-// How old what clients read is; read_ages.h defines the order of writes.
+// How old what clients and workers read is; read_ages.h defines the order of writes.
 #pragma once
 
 #include <cstdint>
@@ -26,10 +26,14 @@ class StalenessMeasure final : public Measure, public RequestSampler {
  private:
   std::vector<ReadAges> histories_{1};
   std::vector<std::uint32_t> history_of_;  // by node; empty: all share one
+  std::vector<bool> is_read_{true};        // by history; nobody can miss the writes of any other
   std::optional<ReadAge> latest_;          // of the latest Record
   Count stale_{window()}, of_own_{window()}, own_missed_{window()}, gone_back_{window()};
   Samples age_{window()}, versions_{window()};
 };
+
+// Whether the group is a client with a `mix`, or a consumer or job that calls `get`.
+bool has_versioned_reads(const GroupSpec& group);
 
 extern const MetricFamily staleness_metrics;
 

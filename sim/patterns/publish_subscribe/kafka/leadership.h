@@ -4,6 +4,8 @@
 #include <bit>
 #include <cstdint>
 
+#include "services/events/partition_placement.h"
+
 namespace orrery::pubsub {
 
 // A broker's place in its group, from 0.
@@ -56,13 +58,5 @@ struct Leadership {
 // The partition in which brokers keep what they coordinate: how far consumer groups are, and transactions. Those of the
 // topic count from 0.
 inline constexpr std::int32_t kCoordination = -1;
-
-// Where the copies of a partition lie: on so many brokers in a row, each partition one further, the first the preferred
-// leader (Kafka's choice without racks).
-// Each topic starts one broker further than the previous one.
-constexpr BrokerPlace replica_of(std::int32_t partition, std::int32_t nth, std::int32_t brokers,
-                                 std::int32_t topics = 1) {
-  return (partition / topics + partition % topics + brokers + nth) % brokers;
-}
 
 }  // namespace orrery::pubsub

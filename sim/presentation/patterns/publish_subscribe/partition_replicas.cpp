@@ -39,7 +39,7 @@ std::vector<NodeId> PartitionReplicas::replicas_of(std::int32_t partition) const
   std::vector<NodeId> replicas(static_cast<std::size_t>(brokers.values.integer("replication_factor")));
   std::int32_t nth = 0;
   for (NodeId& node : replicas)
-    node = brokers.nodes.at(static_cast<std::size_t>(pubsub::replica_of(
+    node = brokers.nodes.at(static_cast<std::size_t>(replica_of(
         partition * slot.count + slot.index, nth++, static_cast<std::int32_t>(brokers.nodes.size()), slot.count)));
   return replicas;
 }
