@@ -23,8 +23,6 @@ from raw_verdict import Bound, Harm, RawRun
 FIRST, LAST = map(int, os.environ.get("ORRERY_SYSTEMS", "1..40").split(".."))
 ACCEPTABLE = ("lost writes", "repeated effects", "half-done operations", "wrong data", "stale writes",
               "failed requests", "failed job runs", "leader outages")
-COUNTED_HARMS = {"data_lost": "lost writes", "data_duplicated": "repeated effects",
-                 "data_half_done": "half-done operations"}
 
 
 class CarelessBuilder(Builder):
@@ -162,8 +160,7 @@ def is_named(harm: Harm, names: list[str]) -> bool:
 
 
 def is_covered(harm: Harm, held: list[Bound]) -> bool:
-    return any(COUNTED_HARMS.get(one.metric) == harm.name and one.group in harm.groups and one.limit >= 1
-               for one in held)
+    return any(one.metric == harm.metric and one.group in harm.groups and one.limit >= 1 for one in held)
 
 
 def objections(plan: Plan, raw: RawRun) -> list[str]:

@@ -26,6 +26,7 @@ EVENTS = """SELECT e.id, time, iif(k.text IN ('event', 'state'), m.text, k.text)
 SECOND = 10**9
 END = RUN_SECONDS * SECOND
 TOLERATED_SHARE = 0.05
+METRICS = {"lost writes": "data_lost", "repeated effects": "data_duplicated", "half-done operations": "data_half_done"}
 RAFT_KINDS = ("raft", "measured-raft", "etcd", "zookeeper")
 BROKER_KINDS = ("broker", "topic", "mqtt-broker")
 CONSUMER_KINDS = ("consumer", "subscriber", "mqtt-client", "event-handler", "read-model", "relay")
@@ -66,6 +67,7 @@ class Harm(NamedTuple):
     groups: frozenset[str]  # The harm can be reported at any of these.
     count: int
     is_proven: bool
+    metric: str  # The count of damage that includes it.
 
 
 class Bound(NamedTuple):
@@ -88,8 +90,8 @@ class Bound(NamedTuple):
         return " ".join(filter(None, words))
 
 
-def harm(name: str, groups: Iterable[str], count: int, is_proven: bool = True) -> list[Harm]:
-    return [Harm(name, frozenset(groups), count, is_proven)] if count else []
+def harm(name: str, groups: Iterable[str], count: int, is_proven: bool = True, metric: str = "") -> list[Harm]:
+    return [Harm(name, frozenset(groups), count, is_proven, metric or METRICS.get(name, ""))] if count else []
 
 
 def statistic_of(name: str, samples: list[float]) -> float | None:
@@ -161,9 +163,8 @@ class RawRun:
     def figure(self, bound: Bound, with_hung: bool = False) -> float | None:
         """The figure of the requests that have ended. For damage, it is the number of proven cases."""
         if bound.metric not in ("success_rate", "latency"):
-            name = {"data_lost": "lost writes", "data_half_done": "half-done operations"}.get(bound.metric)
-            return max((one.count for one in self.damage if one.is_proven and one.groups == {bound.group}
-                        and one.name == (name or "repeated effects")), default=0)
+            return max((one.count for one in self.damage
+                        if one.is_proven and one.groups == {bound.group} and one.metric == bound.metric), default=0)
         requests = [one for one in self.requests_of(bound.group, bound.period) if one.ended]
         requests += self.hung(bound.group, bound.period) if with_hung else []
         if bound.metric == "success_rate":
@@ -320,9 +321,11 @@ class RawRun:
             lanes = defaultdict(list)
             for write, one in self.arrivals(source):
                 lanes[one.b % 1000 if self.kind(source) == "broker" else 0].append((write, one))
+            # A topic delivers in any order, and each partition confirms a relay's messages on its own.
+            is_ordered = self.kind(source) != "topic" and self.kind(consumer) != "relay"
             lost, waiting = set(), set()
             for lane in lanes.values():
-                finished = [one.id for write, one in lane if write in done and self.kind(source) != "topic"]
+                finished = [one.id for write, one in lane if write in done and is_ordered]
                 for write, one in lane:
                     is_passed = bool(finished) and finished[0] < one.id < finished[-1]
                     (lost if is_passed or self.is_erased(one) else waiting).add(write)
@@ -343,12 +346,14 @@ class RawRun:
         for intake in self.having_steps(in_background=True):
             arrived = {write for place in self.reach(intake) for write, _ in self.arrivals(place)}
             abandoned = {self.write_of(one.a) for one in self.find(intake, "gave_up")}
-            dropped = [one for number, one in self.requests.items()
-                       if one.is_ok and self.is_write(number) and intake in self.system.feeds[one.began.group]
-                       and self.write_of(number) not in arrived
-                       and (self.write_of(number) in abandoned
-                            or self.has_crashed_since(self.answers[one.ended.cause].peer, one.began))]
-            yield from harm("lost writes", self.first_places(intake), len(dropped))
+            absent = {self.write_of(number): one for number, one in self.requests.items()
+                      if one.is_ok and self.is_write(number) and intake in self.system.feeds[one.began.group]
+                      and self.write_of(number) not in arrived}
+            died = [one for write, one in absent.items()
+                    if write not in abandoned and self.has_crashed_since(self.answers[one.ended.cause].peer, one.began)]
+            places = self.first_places(intake)
+            yield from harm("lost writes", places, len(died))
+            yield from harm("lost writes", places, len(abandoned & set(absent)), metric="data_ignored")
 
     def half_done_writes(self) -> Iterator[Harm]:
         """A dual write is over, and only the store has it."""
@@ -361,14 +366,15 @@ class RawRun:
                 yield from harm("lost writes", [consumer], len(alone))
 
     def wrong_data(self) -> Iterator[Harm]:
-        """A copy holds a write more often than the store from which it derives."""
+        """A copy holds a write more often than its source. A write that the source has lost counts only as lost."""
         for store in self.stores():
             original = self.kept(store)
+            lost = {write for write, _ in self.arrivals(store)} - set(original)
             for copy in (self.system.reach(store) - {store}) & {*self.stores(), *self.system.of_kind("read-model")}:
                 copied = self.kept(copy) if copy in self.stores() else Counter(
                     {one.b: one.a for one in self.find(copy, "projected", "projected_anew")})
-                yield from harm("wrong data", [copy], len(copied - original))
-                yield from harm("wrong data", [copy], len(original - copied), False)
+                yield from harm("wrong data", [copy], len(set(copied - original) - lost))
+                yield from harm("wrong data", [copy], len((original - copied) + (copied - original)), False)
 
     def stale_writes(self) -> Iterator[Harm]:
         for group in self.system.groups:
