@@ -19,6 +19,7 @@ faults:
 expect:
   - { metric: success_rate, of: user, at_least: 99% }
 """
+IDLE = "it met nothing, because it blocked no message"
 MIXED = """orrery: 1
 title: Busy and idle nodes
 run_for: 3s
@@ -77,10 +78,10 @@ class Contacts(ProgramTest):
 
     def test_an_idle_partition_is_not_survived(self):
         file = self.write("shop.yaml", SHOP)
-        report = " ".join(self.orrery("run", file).stdout.split())
+        report = " ".join(self.orrery("run", file, codes=(4,)).stdout.split())
         self.assertIn("The partition met nothing, so the run did not test it.", report)
         self.assertIn("The fault 'cut' blocked no message.", report)
-        self.assertIn("all held; the fault 'cut' met nothing", report)
+        self.assertIn(f"undecided the fault 'cut': {IDLE}", report)
         self.assertNotIn("no request failed", report)
         delay = "faults.cut={ at: 3s, delay: proxy <-> db, by: 1ms, for: 4s }"
         absorbed = self.orrery("run", file, "--set", delay).stdout
@@ -88,16 +89,18 @@ class Contacts(ProgramTest):
         self.assertNotIn("met nothing", absorbed)
 
     def test_summaries_say_it(self):
-        file, said = self.write("shop.yaml", SHOP), "the fault 'cut' met nothing: it blocked no message"
-        seeds = " ".join(self.orrery("run", file, "--seeds", "1..2").stdout.split())
-        self.assertIn(f"warning: {said}: seeds 1, 2", seeds)
-        self.assertIn("held at 2 of 2 seeds; a fault met nothing", seeds)
+        file = self.write("shop.yaml", SHOP)
+        seeds = " ".join(self.orrery("run", file, "--seeds", "1..2", codes=(4,)).stdout.split())
+        self.assertIn(f"the fault 'cut' undecided: seeds 1, 2 at seed 1: {IDLE}", seeds)
+        self.assertIn("held at 0 of 2 seeds", seeds)
 
     def test_junit_says_it(self):
-        file, said = self.write("shop.yaml", SHOP), "the fault 'cut' met nothing: it blocked no message"
+        file = self.write("shop.yaml", SHOP)
         junit = self.folder / "report.xml"
-        self.assertIn(said, self.orrery("run", file, self.write("other.yaml", SHOP), "--junit", junit).stdout)
-        self.assertIn(said, " ".join(one.get("message") for one in ElementTree.parse(junit).iter("skipped")))
+        done = self.orrery("run", file, self.write("other.yaml", SHOP), "--junit", junit, codes=(4,))
+        self.assertIn(IDLE, done.stdout)
+        errors = [(one.get("type"), one.get("message")) for one in ElementTree.parse(junit).iter("error")]
+        self.assertEqual(errors, [("undecided", IDLE)] * 2)
 
     def test_counts_are_exact(self):
         # Twenty requests begin in the second, and each is one call with one response.

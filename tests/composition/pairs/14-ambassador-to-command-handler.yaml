@@ -11,3 +11,4 @@ faults:
 expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 6s..12s, at_least: 99% }
+accept: [failed requests at user]

@@ -11,3 +11,4 @@ expect:
   - { invariants: all }
   - { invariants: commands-once, is: violated }
   - { metric: double_effects, at_least: 20 }
+accept: [failed requests at user]

@@ -17,6 +17,7 @@ system:
   proxy: {{ kind: ambassador, {proxy}, calls: {{ backend: {{ {call} }} }} }}
   backend: {{ kind: service, workers: 100, {backend} }}
 faults: [{faults}]
+accept: [failed requests at app]
 """
 DEFAULTS = {"seconds": 20, "arrivals": "constant rate=1/s", "operation": "get", "wait": "60s", "faults": "",
             "call": "idempotent: false, idempotent_reads: true", "backend": "service_time: 1ms"}
@@ -34,7 +35,8 @@ def random_system(rng: random.Random) -> dict[str, Any]:
         f"like: envoy, connect_timeout: {connect}ms, per_try_timeout: {read}ms, retry_on: connect-failure"])
     servers = rng.randint(1, 3)
     faults = [f"{{ at: {rng.randint(1000, 9000)}ms, for: {rng.randint(500, 9000)}ms, "
-              f"{rng.choice(['pause', 'crash', 'kill', 'isolate', 'stop', 'outage'])}: backend-{number} }}"
+              f"{rng.choice(['pause', 'crash', 'kill', 'isolate', 'stop', 'outage'])}: backend-{number}, "
+              "optional: true }"
               for number in range(1, rng.randint(1, servers) + 1)]
     return {"proxy": proxy, "arrivals": "poisson rate=20/s", "operation": rng.choice(["get", "put"]),
             "wait": f"{rng.randint(500, 8000)}ms", "faults": ", ".join(faults),
@@ -111,7 +113,7 @@ class Connections(ProgramTest):
         for fault, opened, failed in (("pause", 1, 0), ("isolate", 1, 0), ("kill", 2, 0), ("crash", 2, 1)):
             with self.subTest(fault=fault):
                 self.simulate(proxy=NGINX, operation="put", arrivals="closed think=30s", seconds=125,
-                              faults=f"{{ during: 35s..55s, {fault}: backend }}")
+                              faults=f"{{ during: 35s..55s, {fault}: backend, optional: true }}")
                 self.assertEqual((self.count("connection_opened"), self.outcomes().count("-")), (opened, failed))
 
     def test_the_finding_blames_a_stale_connection_on_the_crash(self) -> None:

@@ -17,6 +17,7 @@ faults:
   - {{ during: 1s..6s, slow: backend-1, factor: 10 }}
   - {{ during: 2s..9s, pause: backend-2 }}
   - {{ during: 3s..7s, kill: backend-3 }}
+accept: [failed requests at app]
 """
 NGINX = "like: nginx, proxy_read_timeout: 1s, fail_timeout: 2s"
 HAPROXY = "like: haproxy, timeout connect: 2s, check: true, option httpchk: true, inter: 1s"

@@ -18,3 +18,4 @@ expect:
   - { event: health_check_failed, of: lb, at_least: 3, variant: envoy }
   - { event: health_check_failed, of: lb, at_most: 0, variant: management-port }
   - { event: health_check_failed, of: lb, at_most: 0, variant: plain }
+accept: [failed requests at user]

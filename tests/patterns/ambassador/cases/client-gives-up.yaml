@@ -24,3 +24,4 @@ expect:
   - { event: host_ejected, of: proxy, at_least: 3, variant: blames }
   - { metric: upstream_ratio, of: proxy, during: 5s..15s, at_least: 2.95, at_most: 3.05, variant: haproxy }
   - { metric: upstream_ratio, of: proxy, during: 5s..15s, at_least: 0.95, at_most: 1.05, variant: abortonclose }
+accept: [failed requests at app]

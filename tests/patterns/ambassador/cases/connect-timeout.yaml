@@ -21,3 +21,4 @@ expect:
   # The connection request after 7 s succeeds, and `timeout server` begins only then.
   - { metric: success_rate, of: app, is: 100%, variant: patient }
   - { metric: latency, stat: p99, of: app, at_least: 6900ms, at_most: 7100ms, variant: patient }
+accept: [failed requests at app]

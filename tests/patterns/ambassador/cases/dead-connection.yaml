@@ -19,3 +19,4 @@ expect:
   - { invariants: all }
   - { metric: success_rate, of: worker, during: 12s..610s, is: 0%, variant: no-keepalive }
   - { metric: success_rate, of: worker, during: 60s..660s, is: 100%, variant: keepalive }
+accept: [failed requests at worker]

@@ -26,3 +26,4 @@ expect:
   - { event: health_check_failed, of: proxy, during: 0s..8500ms, is: 1, variant: envoy }
   - { event: health_check_failed, of: proxy, during: 0s..8500ms, is: 0, variant: plain }
   - { event: health_check_failed, of: proxy, is: 2 }
+accept: [failed requests at app]

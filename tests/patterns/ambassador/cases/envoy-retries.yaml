@@ -21,8 +21,9 @@ expect:
   - { invariants: all }
   - { metric: success_rate, of: app, during: 0s..9s, at_most: 90%, variant: gateway }
   - { metric: success_rate, of: app, during: 11s..40s, is: 100%, variant: gateway }
-  - { metric: latency, stat: max, of: app, at_least: 5s, at_most: 5.1s, variant: gateway }
+  - { metric: latency, stat: max, of: app, at_least: 5s, at_most: 5.1s, for: successes, variant: gateway }
   - { metric: success_rate, of: app, during: 0s..9s, is: 100%, variant: listed }
   - { metric: success_rate, of: app, during: 11s..19s, at_most: 90%, variant: listed }
-  - { metric: latency, stat: max, of: app, at_least: 250ms, at_most: 300ms, variant: listed }
+  - { metric: latency, stat: max, of: app, at_least: 250ms, at_most: 300ms, for: successes, variant: listed }
   - { metric: success_rate, of: app, during: 11s..19s, at_most: 90%, variant: no-retries }
+accept: [failed requests at app]

@@ -24,3 +24,4 @@ expect:
   - { metric: connections_opened, of: proxy, at_least: 2, variant: new }
   - { metric: connect_failures, of: proxy, at_least: 2, variant: impatient }
   - { metric: requests, of: backend, is: 0, variant: impatient }
+accept: [failed requests at app]

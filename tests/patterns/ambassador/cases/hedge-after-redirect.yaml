@@ -12,3 +12,4 @@ system:
 expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 1s..2s, at_least: 99% }
+accept: [failed requests at user]

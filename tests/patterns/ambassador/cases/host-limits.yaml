@@ -18,3 +18,4 @@ expect:
   - { metric: latency, stat: mean, of: app, at_least: 120ms, at_most: 200ms, variant: queue }
   - { event: attempted, of: proxy, during: 0s..15s, is: 16, variant: workers }
   - { event: attempted, of: proxy, during: 0s..15s, is: 4, variant: zone }
+accept: [failed requests at app]

@@ -42,3 +42,4 @@ expect:
   - { metric: success_rate, of: app, during: 12.3s..12.9s, is: 0% }
   - { metric: endpoint_error_rate, of: ingress, during: 12.3s..12.9s, is: 100% }
   - { metric: success_rate, of: app, during: 13.2s..14s, is: 100% }
+accept: [failed requests at app]

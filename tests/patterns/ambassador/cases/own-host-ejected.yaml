@@ -14,3 +14,4 @@ faults:
 expect:
   - { event: no_host, of: user-1, at_least: 10 }
   - { metric: success_rate, of: user-2, at_least: 99% }
+accept: [failed requests at user]

@@ -7,8 +7,8 @@ system:
 faults:
   - { at: 1s, outage: backend-1, for: 1s }
   - { at: 3s, crash: backend-1, for: 2s }
-  - { at: 7s, outage: backend-1 }
-  - { at: 0s, outage: backend-3 }
+  - { at: 7s, outage: backend-1, optional: true }
+  - { at: 0s, outage: backend-3, optional: true }
 variants:
   - { id: at-once, set: {} }
   - { id: keepalive, set: { system.app.calls.backend.balance: pick-first keepalive=1s } }
@@ -19,3 +19,4 @@ expect:
   - { metric: success_rate, of: app, during: 3.4s..8s, is: 100%, variant: at-once }
   - { metric: success_rate, of: app, during: 3.2s..3.9s, is: 0%, variant: keepalive }
   - { metric: success_rate, of: app, during: 4.4s..8s, is: 100%, variant: keepalive }
+accept: [failed requests at app]

@@ -25,3 +25,4 @@ faults:
 expect:
   - { invariants: all }
   - { metric: success_rate, of: app, during: 9s..12s, at_least: 95% }
+accept: [failed requests at app]

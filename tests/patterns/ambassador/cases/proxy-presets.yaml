@@ -21,3 +21,4 @@ expect:
   - { metric: upstream_ratio, of: proxy, during: 10s..30s, at_least: 1.95, at_most: 2.05, variant: haproxy }
   - { metric: success_rate, of: app, is: 100%, variant: redispatch }
   - { metric: success_rate, of: app, during: 10s..30s, at_least: 66%, at_most: 67%, variant: envoy }
+accept: [failed requests at app]

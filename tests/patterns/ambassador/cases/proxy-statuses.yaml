@@ -20,3 +20,4 @@ expect:
   - { metric: upstream_ratio, of: edge, during: 1500ms..2500ms, at_most: 1.1, variant: plain }
   - { metric: upstream_ratio, of: edge, during: 1500ms..2500ms, at_least: 1.9, variant: nginx }
   - { metric: upstream_ratio, of: edge, during: 6s..8s, at_most: 1.1 }
+accept: [failed requests at app]

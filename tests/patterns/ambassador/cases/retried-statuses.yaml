@@ -20,3 +20,4 @@ expect:
   - { metric: success_rate, of: app, during: 11s..19s, is: 100%, variant: mixed-get }
   # The response goes to the client, so it does not count for max_fails either.
   - { metric: success_rate, of: app, during: 11s..19s, at_least: 66%, at_most: 68%, variant: post }
+accept: [failed requests at app]

@@ -28,3 +28,4 @@ expect:
   - { metric: success_rate, of: app, during: 15s..18s, at_least: 65%, at_most: 68%, variant: unchecked }
   - { metric: success_rate, of: app, during: 25s..28s, at_least: 65%, at_most: 68%, variant: unchecked }
   - { metric: success_rate, of: app, during: 35s..38s, at_least: 65%, at_most: 68%, variant: unchecked }
+accept: [failed requests at app]

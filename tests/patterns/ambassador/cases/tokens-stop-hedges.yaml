@@ -14,3 +14,4 @@ variants:
   - { id: hedging-alone, set: { system.user.calls.backend.retry: none } }
 expect:
   - { metric: requests, of: backend, at_least: 1000, at_most: 1100 }
+accept: [failed requests at user]

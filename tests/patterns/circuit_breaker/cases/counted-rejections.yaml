@@ -24,3 +24,4 @@ expect:
   - { metric: trips, of: user, is: 1, variant: limiter }
   - { metric: trips, of: user, is: 1, variant: outside }
   - { metric: trips, of: user, is: 0, variant: ignored }
+accept: [failed requests at user]

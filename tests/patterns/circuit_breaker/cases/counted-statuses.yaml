@@ -11,3 +11,4 @@ expect:
   - { invariants: all }
   - { metric: trips, of: user, during: 0s..1s, is: 0 }
   - { metric: trips, of: user, is: 1 }
+accept: [failed requests at user]

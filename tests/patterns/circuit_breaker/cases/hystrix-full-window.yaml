@@ -8,3 +8,4 @@ system:
 expect:
   - { invariants: all }
   - { event: breaker_opened, of: user, during: 10s..11s, is: 1 }
+accept: [failed requests at user]

@@ -10,3 +10,4 @@ system:
 expect:
   - { invariants: all }
   - { event: attempted, of: caller, is: 5 }
+accept: [failed requests at caller]

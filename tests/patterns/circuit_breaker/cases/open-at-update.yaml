@@ -28,3 +28,4 @@ expect:
   - { metric: success_rate, of: user, during: 6s..15s, at_least: 100% }
   - { metric: breaker_open_time, of: api, during: 6s..15s, is: 0s }
   - { event: breaker_opened, of: api, is: 2 }
+accept: [failed requests at user]

@@ -32,3 +32,4 @@ expect:
   # 42 probes of 250 ms, or of 50 ms, in each 30 s on two workers.
   - { metric: utilisation, of: worker, during: 70s..160s, at_least: 15%, at_most: 19%, variant: longer }
   - { metric: utilisation, of: worker, during: 70s..160s, at_least: 3%, at_most: 4%, variant: cure }
+accept: [failed requests at user]

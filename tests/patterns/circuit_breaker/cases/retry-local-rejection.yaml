@@ -24,3 +24,4 @@ expect:
   - { metric: calls_refused, of: caller, is: 2, variant: gives-up }
   - { metric: calls_refused, of: caller, is: 8, variant: retries }
   - { metric: calls_refused, of: caller, is: 1, variant: breaker-outside }
+accept: [failed requests at caller]

@@ -16,3 +16,4 @@ expect:
   - { metric: success_rate, of: stray, is: 0% }
   - { metric: success_rate, of: user, during: 0s..2500ms, is: 100% }
   - { metric: errors, of: front, at_least: 40 }
+accept: [failed requests at user]

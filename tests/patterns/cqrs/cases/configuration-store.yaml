@@ -27,3 +27,4 @@ expect:
   - { state: role, of: db-1, during: 7s..30s, is: primary, variant: restarted }
   - { state: role, of: db-3, during: 6s..30s, is: primary, variant: switchover }
   - { state: role, of: db-1, during: 9.2s..30s, is: standby, variant: built-in-isolated }
+accept: [leader outages at dcs]

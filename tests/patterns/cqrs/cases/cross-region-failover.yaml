@@ -18,3 +18,4 @@ expect:
   - { invariants: all, variant: fixed }
   - { metric: standby_promotions, of: db, is: 0, variant: fixed }
   - { metric: latency, stat: p50, of: user, during: 75s..90s, at_most: 5ms, variant: fixed }
+accept: [leader outages at db]

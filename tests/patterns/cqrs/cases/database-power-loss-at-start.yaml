@@ -14,3 +14,4 @@ variants:
   - { id: manual, set: { system.db.failover.mode: manual } }
 expect:
   - { metric: success_rate, of: user, during: 6s..8s, at_least: 99% }
+accept: [failed requests at user, leader outages at db]

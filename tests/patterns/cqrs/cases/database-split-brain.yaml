@@ -15,3 +15,4 @@ expect:
   - { metric: commits_lost, of: db, at_most: 30, variant: fenced }
   - { metric: commits_lost, of: db, at_least: 115, variant: unfenced }
   - { event: log_rewound, of: db-1, is: 1 }
+accept: [leader outages at db]

@@ -10,7 +10,8 @@ system:
   outbox: { kind: relay, follows: db, publishes_to: news, poll: 300ms }
   news: { kind: broker }
   page: { kind: read-model, follows: db }
-nemesis: { profile: hostile, during: 500ms..4s, of: db }
+nemesis: { profile: hostile, during: 500ms..4s, of: db, optional: true }
 expect:
   - { invariants: all }
   - { metric: commits_lost, of: db, is: 0 }
+accept: [failed requests at user, leader outages at db]

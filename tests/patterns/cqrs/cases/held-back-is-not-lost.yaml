@@ -17,3 +17,4 @@ expect:
   - { invariants: all }
   - { metric: changes_shown, of: page, at_most: 10 }
   - { metric: changes_shown, of: shelf, at_most: 15 }
+accept: [failed requests at batch]

@@ -20,8 +20,9 @@ variants:
   - { id: one-left, title: One standby remains, set: { faults.scale-down.stop: db-3 } }
 expect:
   - { invariants: all }
-  - { metric: operations, of: app, during: 2.5s..10s, is: 0, variant: none-left }
+  - { metric: throughput, of: app, during: 2.5s..10s, is: 0/s, variant: none-left }
   - { metric: latency, stat: max, of: app, at_least: 7.5s, variant: none-left }
   - { metric: success_rate, of: app, is: 100% }
   - { metric: latency, stat: max, of: app, during: 12s..14s, at_most: 50ms }
   - { metric: latency, stat: max, of: app, at_most: 50ms, variant: one-left }
+accept: [leader outages at db]

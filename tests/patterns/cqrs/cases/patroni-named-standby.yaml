@@ -32,3 +32,4 @@ expect:
   - { metric: latency, stat: max, of: app, at_most: 2.5s, variant: alone }
   - { metric: latency, stat: max, of: app, at_least: 19s, variant: alone-strict }
   - { metric: standby_promotions, of: db, is: 0, variant: alone-then-lost }
+accept: [leader outages at db]

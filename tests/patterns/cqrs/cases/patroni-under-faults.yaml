@@ -19,3 +19,4 @@ variants:
 expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 40s..45s, is: 100% }
+accept: [failed requests at user]

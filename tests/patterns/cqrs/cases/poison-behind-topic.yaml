@@ -16,3 +16,4 @@ expect:
   - { invariants: all-relayed }
   - { metric: changes_shown, of: skipper, at_least: 170 }
   - { metric: changes_shown, of: page, at_most: 120 }
+accept: [failed requests at user]

@@ -20,3 +20,4 @@ expect:
   - { metric: slots_invalidated, of: db, is: 1, variant: limited }
   - { metric: success_rate, of: user, is: 100%, variant: limited }
   - { metric: retained_log, stat: max, of: db, during: 7500ms..8s, at_most: 41KiB }
+accept: [failed requests at user]

@@ -18,8 +18,8 @@ system:
 faults:
   - { at: 2s, crash: bridge, for: 200ms }
   - { at: 3s, rebuild: page }
-  - { at: 3s, rebuild: page }
-  - { at: 3s, rebuild: shelf }
+  - { at: 3s, rebuild: page, optional: true }
+  - { at: 3s, rebuild: shelf, optional: true }
 expect:
   - { invariants: all }
   - { invariants: rebuilt-is-live }

@@ -11,3 +11,4 @@ faults:
 expect:
   - { invariants: view-is-fold, is: violated }
   - { invariants: all-shown, is: violated }
+accept: [half-done operations at shop, failed requests at user]

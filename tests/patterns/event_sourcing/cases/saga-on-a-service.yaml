@@ -13,3 +13,4 @@ expect:
   - { invariants: all }
   - { event: event_calls_begun, of: clerk, at_least: 70 }
   - { metric: events_handled, of: clerk, during: 5s..6s, at_least: 30 }
+accept: [failed requests at employer]

@@ -21,7 +21,7 @@ variants:
   - { id: restart, set: { faults.restart: { at: 10700ms, crash: projector, for: 100ms } } }
   - { id: fails-again, set: { faults.again: { during: 12s..13s, outage: view }, faults.early: { at: 12500ms, replay-parked: projector } } }
   - { id: interrupted, set: { faults.restart: { at: 14025ms, crash: projector, for: 100ms } } }
-  - { id: not-replayed, set: { faults.replay.at: 1s } }
+  - { id: not-replayed, set: { faults.replay.at: 1s, faults.replay.optional: true } }
 expect:
   - { invariants: all }
   - { invariants: copies-agree, is: violated, variant: overtaken }

@@ -15,7 +15,7 @@ variants:
   - { id: sequenced }
   - { id: restart, set: { faults.restart: { at: 10700ms, crash: ledger, for: 100ms } } }
   - { id: fails-again, set: { faults.again: { during: 12s..13s, outage: view }, faults.early: { at: 12500ms, replay-parked: ledger } } }
-  - { id: not-replayed, set: { faults.replay.at: 1s } }
+  - { id: not-replayed, set: { faults.replay.at: 1s, faults.replay.optional: true } }
 expect:
   - { invariants: all }
   - { metric: events_out_of_order, of: projector, at_least: 1, variant: overtaken }

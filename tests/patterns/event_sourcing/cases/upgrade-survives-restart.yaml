@@ -12,3 +12,4 @@ expect:
   - { invariants: all }
   - { event: bought, of: journal, during: 2s..4s, at_most: 0 }
   - { event: placed, of: journal, during: 2s..4s, at_least: 15 }
+accept: [failed requests at buyer]

@@ -12,3 +12,4 @@ faults:
   - { at: 400ms, pause: proxy, for: 900ms }
 expect:
   - { invariants: all }
+accept: [failed requests at client]

@@ -13,3 +13,4 @@ expect:
   - { event: lease_ended, of: any store, during: 0s..8500ms, is: 0 }
   - { event: lease_ended, of: any store, after: outage.end, within: 3s }
   - { event: lease_ended, of: store, during: 0s..20s, is: 1 }
+accept: [leader outages at store]

@@ -45,3 +45,4 @@ expect:
   - { state: config_version, of: api-2, during: 20s..40s, is: 5 }
   - { state: config_version, of: each api, during: 30s..40s, is: 5 }
   - { state: config_version, of: user, during: 2s..40s, is: 1 }
+accept: [failed requests at user]

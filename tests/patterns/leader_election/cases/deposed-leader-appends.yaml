@@ -18,3 +18,4 @@ faults:
   - { at: 12.260225s, partition: server-1 <-> client, for: 28s }
 expect:
   - { invariants: all }
+accept: [failed requests at client, leader outages at server]

@@ -35,3 +35,4 @@ expect:
   - { invariants: all }
   - { metric: stale_writes, of: worker, is: 0 }
   - { metric: fenced_writes, of: worker, is: 1 }
+accept: [failed job runs at worker]

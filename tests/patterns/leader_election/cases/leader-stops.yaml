@@ -17,3 +17,4 @@ expect:
   - { invariants: all }
   - { event: became_leader, of: any store, after: stop, within: 50ms }
   - { metric: success_rate, of: user, during: 2500ms..4500ms, at_least: 100% }
+accept: [failed requests at user]

@@ -17,3 +17,4 @@ expect:
   - { event: lease_outlived, of: job, is: 1, variant: reported }
   - { invariants: all, variant: fixed }
   - { metric: split_brain_time, of: job, is: 0s, variant: fixed }
+accept: [failed job runs at job]

@@ -20,3 +20,4 @@ expect:
   - { invariants: all }
   - { metric: leaderless_time, of: controller, during: 20s..60s, at_most: 4.5s, variant: released }
   - { metric: leaderless_time, of: controller, during: 20s..60s, at_least: 13s, at_most: 24s, variant: default }
+accept: [failed job runs at controller]

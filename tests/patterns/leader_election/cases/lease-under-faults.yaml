@@ -18,3 +18,4 @@ variants:
   - { id: kubernetes, title: Kubernetes, set: { system.worker.election.recipe: kubernetes } }
 expect:
   - { invariants: all }
+accept: [failed job runs at worker, leader outages at coordinator, leader outages at worker]

@@ -15,3 +15,4 @@ expect:
   - { invariants: all }
   - { metric: success_rate, of: client, during: 1500ms..4s, is: 0%, variant: voter }
   - { metric: success_rate, of: client, during: 1500ms..4s, is: 100%, variant: learner }
+accept: [failed requests at client, leader outages at server]

@@ -15,3 +15,4 @@ variants:
 expect:
   - { invariants: commit-liveness, is: violated, variant: stuck }
   - { invariants: all, variant: check-quorum }
+accept: [failed requests at client, leader outages at server]

@@ -17,3 +17,4 @@ variants:
 expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 25s..30s, is: 100% }
+accept: [failed requests at user]

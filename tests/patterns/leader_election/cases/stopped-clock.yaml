@@ -16,3 +16,4 @@ variants:
 expect:
   - { invariants: linearizability, is: violated, variant: stopped }
   - { invariants: all, variant: running }
+accept: [failed requests at reader]

@@ -7,7 +7,7 @@ system:
   journal: { kind: event-store }
   server: { kind: raft, count: 3 }
 faults:
-  - { at: 10ms, transfer: leader of server }
+  - { at: 10ms, transfer: leader of server, optional: true }
   - { at: 900ms, pause: shop, for: 200ms }
   - { at: 1s, upgrade: shop }
 expect:

@@ -23,3 +23,4 @@ expect:
   - { metric: success_rate, of: user, during: 2300ms..2900ms, is: 100% }
   - { metric: success_rate, of: user, during: 3500ms..4900ms, is: 100% }
   - { event: breaker_opened, of: api, at_least: 1 }
+accept: [failed requests at user]

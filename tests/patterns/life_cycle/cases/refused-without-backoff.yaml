@@ -13,3 +13,4 @@ faults:
 expect:
   - { metric: calls, of: user, during: 210ms..700ms, at_least: 40, at_most: 50 }
   - { metric: success_rate, of: user, during: 720ms..1s, at_least: 100% }
+accept: [failed requests at user]

@@ -10,3 +10,4 @@ expect:
   - { invariants: all }
   - { metric: latency, stat: p50, of: client, during: 2200ms..3s, at_least: 30ms }
   - { metric: latency, stat: p50, of: client, during: 3200ms..4s, at_most: 10ms }
+accept: [failed requests at client]

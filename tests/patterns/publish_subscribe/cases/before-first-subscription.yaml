@@ -20,3 +20,4 @@ expect:
   - { metric: lost_messages, is: 0 }
   - { metric: handled, of: mailer, at_least: 100, at_most: 300 }
   - { metric: handled, of: screen, at_least: 55, at_most: 61 }
+accept: [lost writes at reporter]

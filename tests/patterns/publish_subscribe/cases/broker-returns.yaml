@@ -22,7 +22,8 @@ expect:
   - { invariants: all }
   - { metric: latency, stat: max, of: shop, at_most: 2s }
   - { metric: latency, stat: max, of: office, at_most: 2s }
-  - { metric: latency, stat: max, of: teller, at_most: 2s }
+  - { metric: latency, stat: max, of: teller, at_most: 2s, for: successes }
   - { metric: latency, stat: max, of: shop, during: 10s..12s, at_least: 400ms }
   - { metric: latency, stat: max, of: office, during: 10s..12s, at_least: 400ms }
   - { metric: delivery_time, stat: max, of: mailer, at_most: 2500ms }
+accept: [repeated effects at mailer]

@@ -19,3 +19,4 @@ expect:
   - { metric: handled, of: atomic, during: 5s..7s, at_least: 60 }
   - { metric: handled, of: mailer, during: 5s..7s, at_least: 60 }
   - { metric: messages_dropped, at_most: 300 }
+accept: [repeated effects at mailer]

@@ -13,3 +13,4 @@ expect:
   - { metric: latency, stat: max, of: shop, during: 6s..16s, at_most: 1s }
   - { metric: handled, of: mailer, at_least: 790 }
   - { metric: lost_messages, of: mailer, is: 0 }
+accept: [repeated effects at mailer]

@@ -10,3 +10,4 @@ system:
 expect:
   - { invariants: all }
   - { metric: handled, of: mailer, during: 5s..10s, at_least: 1 }
+accept: [repeated effects at reader]

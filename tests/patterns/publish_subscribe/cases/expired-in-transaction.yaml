@@ -11,3 +11,4 @@ expect:
   - { invariants: all }
   - { metric: handled, of: mailer, during: 55s..60s, at_least: 1 }
   - { metric: lost_messages, of: mailer, is: 0 }
+accept: [failed requests at shop]

@@ -16,3 +16,4 @@ expect:
   - { invariants: all }
   - { metric: handled, of: reader, is: 10 }
   - { metric: lost_messages, of: reader, is: 0 }
+accept: [failed requests at user]

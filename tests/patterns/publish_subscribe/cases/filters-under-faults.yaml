@@ -23,3 +23,4 @@ expect:
   - { metric: lag_time, stat: max, of: pushed, at_most: 1s }
   - { metric: handled, of: of-b, at_least: 100 }
   - { metric: filtered_messages, of: of-b, is: 0 }
+accept: [repeated effects at ordered, repeated effects at of-b, repeated effects at pushed]

@@ -30,3 +30,4 @@ nemesis: { profile: hostile, during: 5s..45s, of: news }
 expect:
   - { invariants: all }
   - { metric: handled, of: mailer, during: 115s..120s, at_least: 1 }
+accept: [lost writes at mailer, leader outages at news]

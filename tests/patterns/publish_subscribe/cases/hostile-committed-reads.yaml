@@ -36,3 +36,4 @@ expect:
   - { invariants: all }
   - { metric: handled, of: mailer, during: 115s..120s, at_least: 1 }
   - { metric: lost_messages, of: mailer, is: 0 }
+accept: [repeated effects at mailer, failed requests at shop, leader outages at news]

@@ -35,3 +35,4 @@ expect:
   - { metric: handled, of: mailer, during: 115s..120s, at_least: 1 }
   - { metric: lost_messages, of: mailer, is: 0 }
   - { metric: handled_again, of: reader, is: 0 }
+accept: [leader outages at news]

@@ -21,3 +21,4 @@ expect:
   - { invariants: all }
   - { metric: lost_messages, of: mailer, at_most: 0 }
   - { metric: handled, of: mailer, at_least: 850 }
+accept: [repeated effects at mailer]

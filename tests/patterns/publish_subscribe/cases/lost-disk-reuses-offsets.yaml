@@ -11,3 +11,4 @@ faults:
 expect:
   - { invariants: committed-reads }
   - { invariants: partition-order }
+accept: [lost writes at reader, failed requests at writer]

@@ -25,3 +25,4 @@ expect:
   - { invariants: partition-order }
   - { invariants: partition-owner }
   - { invariants: at-least-once-delivery, is: violated }
+accept: [repeated effects at reader]

@@ -18,3 +18,4 @@ expect:
   - { metric: handled, of: screen, during: 18s..20s, at_least: 60 }
   - { state: announced, of: each screen, during: 19s..20s, is: online }
   - { metric: data_lost, of: screen, at_most: 120 }
+accept: [repeated effects at screen]

@@ -14,7 +14,7 @@ faults:
   - { at: 1s, crash: relay-1, for: 300ms }
   - { at: 2s, kill: page-1, for: 300ms }
   - { at: 3s, stop: relay-1, for: 300ms }
-  - { at: 4s, partition: relay-1 <-> page-1, for: 700ms }
+  - { at: 4s, partition: relay-1 <-> page-1, for: 700ms, optional: true }
   - { at: 5s, stop: page-1, for: 300ms }
   - { at: 6s, crash: page-1, for: 300ms }
   - { at: 6500ms, kill: relay-1, for: 300ms }

@@ -14,3 +14,4 @@ expect:
   - { event: message_begun, of: stock, during: 1s..4s, at_least: 58 }
   - { event: message_begun, of: doors, at_most: 0 }
   - { metric: success_rate, of: user, during: 4500ms..5500ms, at_most: 0% }
+accept: [failed requests at user]

@@ -11,3 +11,4 @@ expect:
   - { invariants: all }
   - { metric: goodput, of: shop, during: 4500ms..5s, at_most: 1/s }
   - { metric: operations, of: shop, during: 4500ms..5s, at_least: 9000 }
+accept: [failed requests at shop]

@@ -13,3 +13,4 @@ faults:
 expect:
   - { invariants: partition-order }
   - { metric: handled, of: post, during: 12s..16s, at_least: 80 }
+accept: [repeated effects at post, lost writes at post]

@@ -20,3 +20,4 @@ expect:
   - { metric: latency, stat: max, of: shop, during: 25s..45s, at_most: 1s }
   - { metric: lost_messages, of: mailer, is: 0 }
   - { event: leaders_unchanged, of: news, during: 35s..36s, is: 1 }
+accept: [repeated effects at mailer]

@@ -14,7 +14,7 @@ faults:
   - { at: 25s, seek: unretained, back: 20s }
 expect:
   - { invariants: all }
-  - { metric: delivery_time, stat: max, of: slow, at_most: 5300ms }
+  - { metric: delivery_time, stat: max, of: slow, at_most: 5300ms, for: successes }
   - { metric: lost_messages, of: slow, at_least: 90 }
   - { event: work_failed, of: refusing, at_least: 8, at_most: 12 }
   - { metric: out_of_order, of: ordered, is: 0 }

@@ -18,3 +18,4 @@ expect:
   - { invariants: all }
   - { event: push_paused, of: events, at_least: 15, at_most: 22 }
   - { metric: data_pending, of: worker, at_most: 1 }
+accept: [repeated effects at worker]

@@ -10,3 +10,4 @@ faults:
 expect:
   - { invariants: all }
   - { metric: handled, of: mailer, during: 4s..5s, at_least: 1 }
+accept: [repeated effects at mailer]

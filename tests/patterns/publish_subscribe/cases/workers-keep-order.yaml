@@ -16,3 +16,4 @@ expect:
   - { invariants: all }
   - { metric: handled, of: mailer, during: 55s..60s, at_least: 1 }
   - { metric: out_of_order, of: mailer, is: 0 }
+accept: [repeated effects at mailer]

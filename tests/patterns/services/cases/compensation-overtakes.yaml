@@ -26,3 +26,4 @@ expect:
   - { invariants: all-or-undone, is: violated, variant: only-refusals }
   - { metric: sagas_undone, of: booking, at_least: 10, variant: cure }
   - { metric: sagas_done, of: booking, at_least: 9, variant: patient }
+accept: [wrong data at hotel, failed requests at user]

@@ -19,3 +19,4 @@ expect:
   - { metric: effects, of: bank, at_least: 8, variant: long-deadline }
   - { metric: effects, of: bank, is: 0, variant: propagated }
   - { metric: effects, of: bank, at_least: 8, variant: withheld }
+accept: [failed requests at app]

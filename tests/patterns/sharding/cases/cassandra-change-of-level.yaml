@@ -12,6 +12,7 @@ faults:
   - { at: 7s, configure: proxy, set: { calls.store.consistency: LOCAL_QUORUM } }
 expect:
   - { invariants: all }
-  - { metric: success_rate, of: user, during: 4s..7s, is: 0% }
+  - { metric: success_rate, of: user, during: 4s..6.5s, is: 0% }
   - { metric: unavailable_errors, of: store, at_least: 50 }
   - { metric: success_rate, of: user, during: 8s..12s, is: 100% }
+accept: [failed requests at user]

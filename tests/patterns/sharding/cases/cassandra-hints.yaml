@@ -14,3 +14,4 @@ variants:
 expect:
   - { metric: stale_reads, of: reader, during: 11s..20s, is: 0%, variant: hints }
   - { metric: stale_reads, of: reader, during: 11s..20s, at_least: 10%, variant: no-hints }
+accept: [failed requests at reader, failed requests at writer]

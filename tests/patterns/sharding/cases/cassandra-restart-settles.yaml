@@ -10,3 +10,4 @@ faults:
 expect:
   - { event: peer_marked_up, of: store-1, during: 2.05s..3s, is: 1 }
   - { metric: unavailable_errors, of: store-1, is: 0 }
+accept: [failed requests at user]

@@ -15,3 +15,4 @@ faults:
 expect:
   - { metric: unavailable_errors, of: store-1, during: 47s..60s, at_least: 30 }
   - { event: peer_marked_up, of: store-1, during: 45s..90s, is: 1 }
+accept: [failed requests at user]

@@ -15,3 +15,4 @@ faults:
 expect:
   - { metric: unavailable_errors, of: store-1, during: 50s..90s, at_least: 100 }
   - { metric: unavailable_errors, of: store-2, during: 41s..90s, is: 0 }
+accept: [failed requests at user]

@@ -15,3 +15,4 @@ faults:
 expect:
   - { invariants: all }
   - { event: large_key_moves, of: any shard, at_least: 1 }
+accept: [failed requests at user]

@@ -22,3 +22,4 @@ expect:
   - { metric: latency, stat: p90, of: app, during: 10s..25s, at_least: 50ms, at_most: 52ms, variant: fixed }
   - { metric: success_rate, of: app, is: 100%, variant: percentile }
   - { metric: latency, stat: p99, of: app, during: 10s..25s, at_most: 5ms, variant: percentile }
+accept: [failed requests at app]

@@ -10,3 +10,4 @@ system:
   small-map: { kind: shard-directory, shards: small }
 expect:
   - { invariants: redirects-bounded }
+accept: [failed requests at user]

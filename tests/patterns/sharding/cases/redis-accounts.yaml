@@ -16,3 +16,4 @@ expect:
   - { invariants: all }
   - { event: resharding_ended, of: directory, at_least: 1 }
   - { metric: success_rate, of: user, during: 5s..5800ms, at_least: 100% }
+accept: [failed requests at user]

@@ -21,3 +21,4 @@ expect:
   - { metric: success_rate, of: user, during: 7s..16s, is: 100%, variant: adaptive }
   - { metric: misrouted, of: shard, during: 13s..16s, at_least: 10, variant: never }
   - { metric: misrouted, of: shard, during: 13s..16s, is: 0, variant: adaptive }
+accept: [failed requests at user]

@@ -29,3 +29,4 @@ expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 24s..28s, at_least: 99% }
   - { metric: data_lost, of: shard, at_most: 100 }
+accept: [failed requests at user]

@@ -15,3 +15,4 @@ variants:
 expect:
   - { event: cluster_up, of: shard-1, during: 5s..14.5s, is: 0 }
   - { event: cluster_up, of: shard-1, during: 14.5s..16s, is: 1 }
+accept: [failed requests at user]

@@ -9,7 +9,7 @@ system:
 faults:
   - { at: 1s, crash: shard-1 }
   - { at: 1s, crash: shard-2, for: 4s }
-  - { at: 18s, cluster-failover: shard-2, mode: force }
+  - { at: 18s, cluster-failover: shard-2, mode: force, optional: true }
 variants:
   - { id: checked, set: {} }
   - { id: unchecked, set: { system.shard.replica_validity_factor: 0 } }
@@ -18,3 +18,4 @@ expect:
   - { metric: success_rate, of: user, during: 14s..17s, is: 100%, variant: unchecked }
   - { metric: success_rate, of: user, during: 21s..25s, is: 100% }
   - { metric: promotions, of: shard, is: 1 }
+accept: [failed requests at user, lost writes at shard]

@@ -19,3 +19,4 @@ expect:
   - { variant: no-wait, event: promoted, of: shard, during: 4s..8s, is: 1 }
   - { variant: healthy, event: promoted, of: shard, during: 4s..8s, is: 1 }
   - { variant: dead-replica, event: promoted, of: shard, during: 4s..8s, is: 1 }
+accept: [failed requests at user]

@@ -30,3 +30,4 @@ expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 94s..98s, at_least: 99% }
   - { event: resharding_ended, of: directory, after: 2s, within: 90s }
+accept: [failed requests at user]

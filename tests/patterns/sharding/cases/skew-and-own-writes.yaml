@@ -12,3 +12,4 @@ expect:
   - { metric: stale_reads, of: user, during: 0s..1s, is: 0% }
   - { metric: stale_reads, of: user, at_least: 10% }
   - { metric: own_writes_missed, of: user, at_least: 10% }
+accept: [lost writes at db]

@@ -34,3 +34,4 @@ expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 2s..4s, is: 100% }
   - { metric: latency, stat: p90, of: user, during: 2.5s..4s, at_most: 30ms }
+accept: [leader outages at shard]

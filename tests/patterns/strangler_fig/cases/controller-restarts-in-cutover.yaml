@@ -14,3 +14,4 @@ faults:
 expect:
   - { invariants: all }
   - { event: route_switched, of: migration, at_least: 1 }
+accept: [failed requests at user]

@@ -16,3 +16,4 @@ expect:
   - { metric: trips, of: user, is: 1 }
   - { metric: false_trips, of: user, is: 0 }
   - { event: guard_changed, of: migration, is: 0 }
+accept: [failed requests at user]

@@ -27,3 +27,4 @@ expect:
   - { event: backfill_throttled, of: capture, is: 3, variant: standby-down }
   - { event: backfill_throttled, of: capture, is: 3, variant: lag-unknown }
   - { event: log_disk_changed, of: new, at_least: 2, variant: small-disk }
+accept: [failed requests at user]

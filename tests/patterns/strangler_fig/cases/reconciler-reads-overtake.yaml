@@ -14,3 +14,4 @@ faults:
   - { at: 1500ms, crash: leader of old, for: 300ms }
 expect:
   - { invariants: exactly-once }
+accept: [failed requests at user]

@@ -16,3 +16,4 @@ faults:
   - { during: 2500ms..6s, partition: migration <-> facade-2 }
 expect:
   - { invariants: all }
+accept: [failed requests at user]

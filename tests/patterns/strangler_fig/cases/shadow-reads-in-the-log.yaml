@@ -10,3 +10,4 @@ system:
   new: { kind: service, data: key-value }
 expect:
   - { invariants: exactly-once }
+accept: [failed requests at user]
