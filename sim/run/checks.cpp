@@ -139,7 +139,10 @@ HarmNames::HarmNames(std::span<const RunResult> results) {
   for (const RunResult& result : results) add(result);
 }
 
-void HarmNames::add(const RunResult& result) { add(unaccepted_harms(result), accepted_harms(result), result.accepted); }
+void HarmNames::add(const RunResult& result) {
+  is_stage_ = result.is_stage;
+  add(unaccepted_harms(result), accepted_harms(result), result.accepted);
+}
 
 void HarmNames::add(std::span<const HarmName> unaccepted, std::span<const HarmName> accepted,
                     std::span<const HarmName> listed) {

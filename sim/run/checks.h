@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "run/result.h"
@@ -35,6 +36,9 @@ std::vector<HarmName> unaccepted_harms(const RunResult& result);
 std::vector<HarmName> accepted_harms(const RunResult& result);
 // Whether the run has damage, accepted or not.
 bool has_damage(const RunResult& result);
+
+// It precedes HarmNames::accept_line in every report.
+inline constexpr std::string_view kAcceptHint = "To tolerate this harm, put this line in the scenario:";
 
 // Collects the harms of any number of runs of one scenario.
 class HarmNames {

@@ -117,7 +117,7 @@ std::string report_text(const RunResult& result, const Paint& paint, const Page&
   text += titled(paint, "Invariants", invariants_text(result.invariants, paint, page));
   text += fmt::format("\n{}{}{}  {}\n", load_text(alone, page),
                       data_text(alone, DataDetail::full, page) + unmodelled_text(alone, page) +
-                          accept_text(HarmNames(alone), paint),
+                          accept_text(HarmNames(alone), paint, page),
                       padded("Verdict", 11),
                       paint.verdict(verdict_of(result), hanging(verdict_sentence(result), 13, page)));
   std::string run = fmt::format("{}  (seed {}, {} records", result.fingerprint, result.seed, result.records);

@@ -62,7 +62,8 @@ std::vector<Judged> judged(std::span<const RunResult> results, std::span<const E
   const auto add = [&](const std::string& variant, int line, Verdict verdict, const std::string& claim,
                        const std::string& figure) {
     auto row = std::find_if(rows.begin(), rows.end(), [&](const Judged& known) {
-      return known.claim == claim && known.verdict == verdict && known.line == line;
+      return known.claim == claim && known.verdict == verdict && known.line == line &&
+             std::ranges::count(known.variants, variant) == 0;
     });
     if (row == rows.end()) row = rows.insert(row, {line, verdict, claim, {}, {}});
     row->variants.push_back(variant);
@@ -147,7 +148,7 @@ std::string verdict_line(const std::vector<Judged>& rows, std::span<const RunRes
     return std::ranges::any_of(one.findings, is_notable);
   });
   const std::string words = hanging(text, 13, page);
-  return unmodelled_text(results, page) + accept_text(HarmNames(results), paint) +
+  return unmodelled_text(results, page) + accept_text(HarmNames(results), paint, page) +
          fmt::format("{}  {}\n", padded("Verdict", 11), hides_harm ? words : paint.verdict(verdict, words));
 }
 
@@ -181,11 +182,10 @@ std::vector<std::string> finding_sentences(const RunFinding& finding, bool tells
 }  // namespace
 
 // The line is never wrapped, so that it can be copied.
-std::string accept_text(const HarmNames& harms, const Paint& paint) {
+std::string accept_text(const HarmNames& harms, const Paint& paint, const Page& page) {
   const std::string line = harms.accept_line();
   if (line.empty()) return {};
-  return fmt::format("{}  To tolerate this harm, put this line in the scenario:\n{:13}{}\n",
-                     paint.bold(padded("Harm", 11)), "", line);
+  return fmt::format("{}  {}\n{:13}{}\n", paint.bold(padded("Harm", 11)), hanging(kAcceptHint, 13, page), "", line);
 }
 
 bool expects_nothing(const RunResult& result) {

@@ -39,7 +39,7 @@ class LowestSuccess {
 std::string held_text(std::span<const RunResult> results);
 
 // The lines that tell how to accept the harms that have failed some runs; empty if there are none.
-std::string accept_text(const HarmNames& harms, const Paint& paint);
+std::string accept_text(const HarmNames& harms, const Paint& paint, const Page& page);
 
 // Of one run, or of variants that were run together; `comparisons` is what was expected between them. Begins with an
 // empty line and ends with a newline.

@@ -56,7 +56,7 @@ class Caveats(ProgramTest):
         self.assertIn("`initial_delay` above 1h", self.caveats(scenario, "--set", "run_for=61min"))
 
     def test_each_form_of_the_result_has_it_once(self) -> None:
-        file = self.write("paused.yaml", SYSTEM + "faults: [{ at: 1s, pause: ring-2 }]\n")
+        file = self.write("paused.yaml", SYSTEM + "faults: [{ at: 1s, pause: ring-2 }]\naccept: [failed requests]\n")
         for command, *options in (["run"], ["run", "--quiet"], ["run", "--metrics"], ["run", "--seeds", "1..2"],
                                   ["batch", "--seeds", "1..2", "--measure", "success_rate of user"]):
             self.assertEqual(self.orrery(command, file, *options).stdout.count("snitch"), 1, options)

@@ -131,7 +131,8 @@ TEST_CASE("the example of every fault runs as it is printed (swept)", "[slow]") 
     if (needs_program) arguments.emplace_back("--node=my-program=" + ORRERY_SOURCE_DIR "/tests/composition/relay.py");
     const Outcome outcome = orrery_command(arguments);
     INFO(verb << ": " << outcome.err);
-    CHECK(outcome.exit_code == 0);
+    // An example may do harm, or meet nothing in this system.
+    CHECK(has(outcome.out, "Verdict"));
   }
 }
 

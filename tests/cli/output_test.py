@@ -30,7 +30,7 @@ GRADE = ("grade", "task", "--no-sandbox")
 INTO_FOLDERS = {
     "batch": ("batch", "failing.yaml", "--seeds=1..2", "--measure=success_rate of app", "--out=out"),
     "shrink": ("shrink", "failing.yaml", "--shrink-runs=1", "--out=out"),
-    "fuzz": ("fuzz", "cqrs/write-and-publish", "--variant=told-once", "--first", "--shrink-runs=0", "-o", "out"),
+    "fuzz": ("fuzz", "failing.yaml", "--expectations", "--first", "--shrink-runs=0", "-o", "out"),
     "course": ("export", "course", "--to=html", "--out=out"),
     "runs": ("export", "course/one.yaml", "--to=runs", "--out=out"),
     "exercise": ("exercise", "task", "out"),

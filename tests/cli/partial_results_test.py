@@ -91,7 +91,7 @@ class PartialResults(ProgramTest):
 
     def test_several_files(self):
         printed = self.interrupt("run", "api.yaml", "api.yaml", MANY, "--quiet", "--junit=junit.xml")
-        self.assert_partial(printed, r"undecided api.yaml \([1-9]\d* of 900000 runs\).*\(0 of 900000 runs\)")
+        self.assert_partial(printed, r"undecided api.yaml \([1-9]\d* of 900000 runs.*\(0 of 900000 runs\)")
 
     def test_one_long_run(self):
         for number in (signal.SIGINT, signal.SIGTERM):
@@ -102,7 +102,7 @@ class PartialResults(ProgramTest):
     def test_a_batch_leaves_no_earlier_report(self):
         batch = ("batch", "api.yaml", "--vary=system.api.workers=4,8", TARGET, "--require-target", "--junit=junit.xml")
         self.orrery(*batch, "--seeds=1..2")
-        self.assert_partial(self.interrupt(*batch, MANY), "2 of 2 levels meet the target")
+        self.assert_partial(self.interrupt(*batch, MANY), "no level is known to meet it")
         self.assertEqual(list(self.folder.glob("results/api/*.[hc]*")), [])
         self.assertIn("results/api/report.html", self.orrery(*batch, "--seeds=1..3").stdout)
 

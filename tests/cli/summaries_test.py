@@ -120,9 +120,9 @@ class Summaries(ProgramTest):
         self.assertEqual(len(summaries["run"]) - len(others), len(amounts), summaries["run"])
         return len(amounts)
 
-    def test_failed_requests_and_damage_are_named_although_all_held(self):
-        self.assertEqual(self.assert_summaries_tell(self.write("orders.yaml", ORDERS), "1..3"), 3)
-        self.assertRegex(flat(self.orrery("run", "orders.yaml", "orders.yaml").stdout),
+    def test_failed_requests_and_damage_are_named(self):
+        self.assertEqual(self.assert_summaries_tell(self.write("orders.yaml", ORDERS), "1..3"), 4)
+        self.assertRegex(flat(self.orrery("run", "orders.yaml", "orders.yaml", codes=(1,)).stdout),
                          "half done .* wrong value for 115 keys .* 140 requests from user failed")
 
     def test_a_sound_system_has_no_finding(self):
@@ -141,7 +141,7 @@ class Summaries(ProgramTest):
 
     def test_variants_and_levels_are_told_apart(self):
         self.write("v.yaml", ORDERS + "variants: [{ id: long }, { id: short, set: { faults.outage.for: 1s } }]\n")
-        self.assertRegex(flat(self.orrery("run", "v.yaml", "--seeds=1..2").stdout),
+        self.assertRegex(flat(self.orrery("run", "v.yaml", "--seeds=1..2", codes=(1,)).stdout),
                          r"up to 1\d\d requests from user failed, in 2 of 2 runs \(long; most at seed \d\); "
                          r"(up to )?\d\d in 2 of 2 runs \(short\)")
         self.assertRegex(flat(self.orrery("batch", "v.yaml", "--seeds=1..2").stdout),
@@ -152,7 +152,8 @@ class Summaries(ProgramTest):
         whole = self.orrery(*batch, "--out=r").stdout
         self.assertIn("half done", whole)
         self.assertEqual(self.orrery(*batch, "--out=r").stdout, whole)
-        self.assertEqual(self.orrery(*batch, "--merge=r", "--out=m").stdout, whole.replace("r/report", "m/report"))
+        self.assertEqual(self.orrery(*batch, "--merge=r", "--out=m").stdout,
+                         whole.replace("r/report", "m/report").replace("rerun r ", "rerun m "))
 
 
 class Medians(ProgramTest):
@@ -205,26 +206,25 @@ class Medians(ProgramTest):
         self.assertNotRegex(printed, r"\b1 (seeds|runs)|seeds 20")
 
 
-class PassedGate(ProgramTest):
+class Gate(ProgramTest):
     def gate(self, *options, codes=(0,)):
         printed = self.orrery("batch", self.write("db.yaml", FAILOVER), *GATE, "--junit=junit.xml", "--quiet", *options,
                               codes=codes).stdout
         return printed, (self.folder / "out/report.html").read_text(), ElementTree.parse(self.folder / "junit.xml")
 
     def test_violations_come_first(self):
-        printed, page, junit = self.gate()
+        printed, page, junit = self.gate(codes=(1,))
         opening = r"[^<]*violated in 3 of 3 runs: [^<]*nothing-lost"
         self.assertRegex(printed, f"^{opening}")
         self.assertRegex(page, f'</h1>\n<p class="quiet">.*</p>\n<p class="lead off">{opening}')
-        self.assertRegex(junit.find("*/testcase")[0].get("message"), f"^{opening}.*passes despite")
-        self.assertEqual(junit.findall(".//failure") + junit.findall(".//error"), [])
+        self.assertIn("nothing-lost", junit.find(".//failure").get("message"))
 
     def test_a_sound_design_has_no_such_opening(self):
         printed, page, junit = self.gate("--set=system.db.commit=synchronous")
         self.assertNotIn("violat", printed + page + ElementTree.tostring(junit.getroot(), "unicode"))
 
     def test_the_command_in_the_report_requires_the_target_too(self):
-        self.assertRegex(self.gate()[1], "Reproducing this report</h2>\n.* --require-target")
+        self.assertRegex(self.gate(codes=(1,))[1], "Reproducing this report</h2>\n.* --require-target")
 
 
 class EarlierReport(ProgramTest):

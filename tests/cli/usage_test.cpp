@@ -198,7 +198,7 @@ TEST_CASE("validate and run tell what comes after the end of the run, also besid
   const ScenarioFile file(late), bad(late + "run_four: 3s\n");
   for (const char* command : {"validate", "run"}) {
     const Outcome outcome = orrery_command({command, file.path()});
-    CHECK(outcome.exit_code == 0);
+    CHECK(outcome.exit_code == (command == std::string("run") ? 4 : 0));
     CHECK(has(outcome.err, file.path() + warning));
     const Outcome refused = orrery_command({command, bad.path()});
     CHECK(refused.exit_code == 2);

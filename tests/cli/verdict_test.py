@@ -11,15 +11,17 @@ system:
   user: { kind: client, arrivals: constant rate=20/s, mix: { put: 100% }, calls: { api: { timeout: 1s } } }
   api: { kind: service, error_rate: 100%, calls: { db: { timeout: 500ms } } }
   db: { kind: database }
+accept: [failed requests at user]
 """
 EXPECTATION = "expect:\n  - { metric: operations, of: user, at_least: 1 }\n"
 VARIANTS = "variants:\n  - { id: good, set: { system.api.error_rate: 0% } }\n  - { id: bad }\n"
 FORMS = ([], ["--quiet"], ["--metrics"], ["--seeds", "1..2"], ["--seeds", "1..2", "--metrics"])
-IDLE = "the nemesis injected no fault"
+IDLE = "injected no fault"
 
 
 def with_nemesis(settings: str) -> str:
-    return f"{SYSTEM}{EXPECTATION}nemesis: {{ profile: hostile, during: 0s..900ms, of: api, {settings} }}\n"
+    nemesis = f"profile: hostile, during: 0s..900ms, of: api, optional: true, {settings}"
+    return f"{SYSTEM}{EXPECTATION}nemesis: {{ {nemesis} }}\n"
 
 
 class EmptyVerdicts(ProgramTest):
@@ -40,7 +42,7 @@ class EmptyVerdicts(ProgramTest):
 
     def test_a_batch_without_expectations(self) -> None:
         options = "--seeds", "1..2", "--measure", "success_rate of user"
-        self.assertIn("nothing else was expected", self.output(SYSTEM, *options, command="batch"))
+        self.assertIn("the scenario sets no expectations", self.output(SYSTEM, *options, command="batch"))
 
     def test_validation_names_the_kinds_that_a_nemesis_cannot_inject(self) -> None:
         self.assertIn("warning: the nemesis can never inject crash or loss",

@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[2]
 RELEASED = Path(__file__).resolve().parent / "released"
 # The number that each release prints, oldest first.
 VERSIONS = {"b23dc4a": "0.1.0", "f0f4e28": "0.1.0", "8cae1942": "0.2.0", "574100d4": "0.3.0", "9165588a": "0.4.0",
-            "d752f762": "0.4.0"}
+            "d752f762": "0.4.0", "6fd3858f": "0.5.0"}
 RELEASES = tuple(VERSIONS)
 WINDOW = os.environ.get("ORRERY_WINDOW")
 VERDICTS = (0, 1, 4)
@@ -39,6 +39,16 @@ class ProgramTest(unittest.TestCase):
 
     def json(self, *arguments, codes=VERDICTS):
         return json.loads(self.orrery(*arguments, "--json", codes=codes).stdout)
+
+    def run_despite_outages(self, *arguments):
+        """The first run of a scenario whose faults may cause an outage or meet nothing. All else must hold."""
+        run = self.json("run", *arguments)["runs"][0]
+        outages = ("failed requests", "failed job runs", "leader outages")
+        self.assertEqual([one for one in run["expectations"] if one["verdict"] in ("failed", "undecided")], [])
+        self.assertEqual([one for one in run["invariants"] if one["violations"] and not one["violation_expected"]], [])
+        self.assertEqual([one["text"] for one in run["harms"]
+                          if one["status"] == "unaccepted" and not one["name"].startswith(outages)], [])
+        return run
 
     def json_lines(self, *arguments):
         return [json.loads(line) for line in self.orrery(*arguments, "--json", codes=VERDICTS).stdout.splitlines()]

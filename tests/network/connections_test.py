@@ -146,7 +146,7 @@ class Connections(ProgramTest):
             network = two_zones(3 * 10**6, 0.005, stream={"reset_after": "2s"})
             with self.subTest(name, faults=faults):
                 file = self.write("faults.yaml", scenario_text(system, network, 35, faults=faults, expect=expect))
-                self.orrery("run", file, "--quiet", codes=(0,))
+                self.run_despite_outages(file)
 
 
 class SlowStartAfterIdle(ProgramTest):

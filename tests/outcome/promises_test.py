@@ -86,9 +86,11 @@ class Promises(ProgramTest):
                                         "store")):
             run = self.run_of(system, f"{{ at: 3s, {fault} }}")
             self.assertEqual((self.finding(run, "unavailable")["subject"], run["outcome"]["light"]), (subject, "amber"))
-            self.assertEqual(self.run_of(system, f"{{ at: 9s, {fault}, for: 2s, optional: true }}")["outcome"]["light"], "green")
+            brief = self.run_of(system, f"{{ at: 9s, {fault}, for: 2s, optional: true }}")
+            # The loss of a quorum is harm, however short it is.
+            self.assertEqual(brief["outcome"]["light"], "amber" if subject == "store" else "green", fault)
         for fault in "crash: api-1", "stall: api":
-            self.assertEqual(self.run_of(chain, f"{{ at: 3s, {fault} }}")["outcome"]["light"], "green", fault)
+            self.assertEqual(self.run_of(chain, f"{{ at: 3s, {fault}, optional: true }}")["outcome"]["light"], "green")
 
     def test_a_job_run_that_is_cut_off_is_no_request(self):
         run = self.run_of(JOB, "{ at: 4500ms, kill: billing, for: 1s }", length="9500ms")

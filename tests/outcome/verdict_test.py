@@ -71,8 +71,8 @@ system:
 REDELIVERY = """
 system:
   shop: { kind: publisher, arrivals: constant rate=20/s }
-  log: { kind: broker }
-  mail: { kind: consumer, start_from: earliest }
+  log: { kind: broker, initial_delay: 100ms }
+  mail: { kind: consumer, start_from: earliest, commit_every: 5s, session: 1s, heartbeat: 200ms }
 faults: [{ at: 4.5s, kill: mail, for: 100ms }]
 """
 NO_MAJORITY = """
@@ -147,6 +147,10 @@ class Verdicts(ProgramTest):
                             ("data_duplicated of cards <= 1", 1), ("double_effects of cards during 0s..1s == 0", 1),
                             ("double_effects of cards during 0s..3.52s >= 1", 1), ("success_rate >= 99%", 1)):
             self.assertEqual(self.code(self.scenario(CHARGES, bound)), code, bound)
+
+    def test_a_service_without_repetitions_meets_a_bound_on_them(self):
+        file = self.scenario(CHARGES, "data_duplicated of cards == 0")
+        self.assertEqual(self.code(file, "--set", "faults.fault-1.enabled=false"), 0)
 
     def test_no_damage_fails_exactly_if_the_outcome_counts_damage(self):
         for body in (*HARMS.values(), CALM):

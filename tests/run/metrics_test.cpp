@@ -157,7 +157,9 @@ TEST_CASE("attempts are invocations and retries, but redirections are no attempt
   CHECK(measured(run, {"attempts"}) == 4);
   CHECK(measured(run, {"retries"}) == 2);
   CHECK(measured(run, {"redirects"}) == 1);
-  CHECK(measured(run, {"attempts", "", window(2_s, 3_s)}) == 1);
+  // The attempts of a request count where it began.
+  CHECK(measured(run, {"attempts", "", window(1_s, 2_s)}) == 3);
+  CHECK(measured(run, {"attempts", "", window(2_s, 3_s)}) == 0);
   CHECK(measured(run, {"attempts", "", {}, {NodeId{1}}}) == 1);
 }
 

@@ -79,7 +79,7 @@ class Statistics(Runs):
 
     def test_a_hang_cannot_pass_a_bound(self) -> None:
         for statistic, bound, code in (("stddev", "20ms", 1), ("stddev", "1h", 4), ("p95", "1s", 1), ("p25", "1s", 0)):
-            self.write("s.yaml", SERVICE + "faults: [{ at: 15s, pause: api-1 }]\n"
+            self.write("s.yaml", SERVICE + "faults: [{ at: 15s, pause: api-1 }]\naccept: [failed requests]\n"
                        f"expect: [{{ metric: latency, stat: {statistic}, of: user, at_most: {bound} }}]\n")
             self.orrery("run", "s.yaml", codes=(code,))
 

@@ -48,7 +48,7 @@ class UnansweredTest(ProgramTest):
         self.assertEqual(set(self.verdicts(bounds, "faults.hang.enabled=false")), {"held"})
 
     def test_requests_that_are_timing_out_can_lower_a_success_rate_but_not_raise_it(self):
-        bounds = ["{ metric: success_rate, of: user, during: 10s..20s, is: 0% }",
+        bounds = ["{ metric: success_rate, of: user, during: 5800ms..20s, is: 0% }",
                   "{ metric: success_rate, of: user, at_least: 60% }"]
         self.assertEqual(self.verdicts(bounds, "system.user.calls.api.timeout=14s"), ["held", "undecided"])
 

@@ -76,7 +76,7 @@ class ConnectionLimit(ProgramTest):
 
     def log(self, system: Map, faults: list[Map]) -> list[Any]:
         (self.folder / "run.orrery").unlink(missing_ok=True)
-        self.orrery("run", self.scenario(system, faults), "--trace", "run.orrery")
+        self.run_despite_outages(self.scenario(system, faults), "--trace", "run.orrery")
         return list(self.sql("run.orrery", "SELECT kind, name, node, a, b, c FROM log ORDER BY id"))
 
     def refusals(self, log: list[Any]) -> set[int]:

@@ -85,7 +85,8 @@ class HandlesTest(ProgramTest):
         return self.write("test.yaml", json.dumps(text, indent=1))
 
     def run_of(self, file, *options, code=0):
-        self.result = self.json("run", file, *options, codes=(code,))["runs"][0]
+        self.result = (self.json("run", file, *options, codes=(code,))["runs"][0] if code
+                       else self.run_despite_outages(file, *options))
         self.accounts = {account["group"]: account for account in self.result["data"]["accounts"]}
         return [told["figure"] for told in self.result["told"]]
 

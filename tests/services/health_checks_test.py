@@ -51,7 +51,7 @@ class HealthChecksTest(ProgramTest):
 
     def changes(self, *arguments: Any) -> list[float]:
         (self.folder / "run.orrery").unlink(missing_ok=True)
-        self.orrery("run", *arguments, "--trace", "run.orrery")
+        self.run_despite_outages(*arguments, "--trace", "run.orrery")
         return [row[0] for row in self.sql("run.orrery", "SELECT seconds * 1000 FROM log WHERE name IN "
                                                          "('health_check_failed', 'health_check_passed')")]
 

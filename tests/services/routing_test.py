@@ -51,7 +51,8 @@ class RoutingTest(ProgramTest):
 
     def events(self, system: Map, codes: tuple[int, ...] = (0,), **rest: Any) -> list[Event]:
         (self.folder / "run.orrery").unlink(missing_ok=True)
-        self.orrery("run", self.scenario(system, **rest), "--trace", "run.orrery", codes=codes)
+        file = self.scenario(system, accept=["failed requests", "failed job runs", "leader outages"], **rest)
+        self.orrery("run", file, "--trace", "run.orrery", codes=(*codes, 4) if 0 in codes else codes)
         query = "SELECT seconds, name, node, peer FROM log WHERE kind = 'event' ORDER BY id"
         return list(self.sql("run.orrery", query))
 

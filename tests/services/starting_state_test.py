@@ -27,7 +27,7 @@ class StartingState(ProgramTest):
         """Also requires that no invariant is violated."""
         text = json.dumps({"orrery": 1, "title": "Start", "run_for": run_for, "system": system,
                            "result": " ".join(f"{{{one}}}" for one in measures), **more})
-        result = self.json("run", self.write("a.yaml", text), codes=(0,))["runs"][0]
+        result = self.run_despite_outages(self.write("a.yaml", text))
         return [told["figure"] for told in result["told"]]
 
     @suite.slow

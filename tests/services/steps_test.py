@@ -152,7 +152,7 @@ class StepsTest(ProgramTest):
 
     def test_the_timer_of_a_call_without_a_timeout_is_never_due(self) -> None:
         file = self.scenario(system_of(["a"], a={**LEAF, "service_time": "1min"}), run_for="1s")
-        self.orrery("run", file, "--trace", "s.orrery")
+        self.run_despite_outages(file, "--trace", "s.orrery")
         self.assertIn("timer timeout never", self.words("state", "s.orrery", "--at", "1s"))
 
     def test_a_scenario_in_json_is_not_taken_for_traces(self) -> None:

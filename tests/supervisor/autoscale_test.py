@@ -73,7 +73,7 @@ class AutoscaleTest(ProgramTest):
         self.scenario(system, **more)
         (self.folder / "q.run").unlink(missing_ok=True)
         options = [word for figure in figures for word in ("--measure", figure)]
-        self.result = self.json("run", "q.yaml", "--trace", "q.run", *options, codes=(0, 4))["runs"][0]
+        self.result = self.run_despite_outages("q.yaml", "--trace", "q.run", *options)
         return [one["value"] for one in self.result.get("measures", [])]
 
     def assert_same_in_a_batch(self) -> None:
@@ -175,7 +175,8 @@ class AutoscaleTest(ProgramTest):
         self.assertEqual(self.measure(consumers("consumer", 1, partitions=5), "max_instances of app"), [5])
 
     def test_nothing_is_decided_while_the_source_is_down(self) -> None:
-        self.measure(consumers("subscriber", 45), faults=[{"during": "9s..21s", "kill": "source"}])
+        self.measure(consumers("subscriber", 45), faults=[{"during": "9s..21s", "kill": "source"}],
+                     accept=["repeated effects at app"])
         self.assertEqual(self.events("scaling_metrics_missing"), [(10, 0)])
         self.assertEqual(self.events("scaled_up")[0][0], 30)
 

@@ -104,7 +104,8 @@ class LifecycleTest(SupervisedRuns):
         for on_failure, is_shared, is_down in (("crash", True, True), ("skip", True, False), ("crash", False, False)):
             worker = WORKER | {"beside": "web", "poison_rate": "2%", "max_attempts": 1, "on_failure": on_failure,
                                **({"deployment": {"same_process": True}} if is_shared else {})}
-            self.simulate({"user": USER, "web": service(start_time="2s"), **EVENTS, "worker": worker}, seconds=60)
+            self.simulate({"user": USER, "web": service(start_time="2s"), **EVENTS, "worker": worker}, seconds=60,
+                          accept="lost writes at worker" if on_failure == "skip" else "")
             self.assertEqual(bool(self.times("restart_delayed")), is_down)
             self.assertAlmostEqual(self.successes(30, 58), 0 if is_down else 1, delta=0.3 if is_down else 0)
 

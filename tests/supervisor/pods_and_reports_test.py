@@ -27,7 +27,7 @@ class PodTest(SupervisedRuns):
 
     def test_the_finding_blames_a_crash_that_names_another_member(self) -> None:
         system = {"user": USER, "web": service(), "agent": {"kind": "service", "beside": "web"}}
-        report = self.orrery("run", self.scenario(system, fault(5, "crash", "agent", 3), seconds=15)).stdout
+        report = self.orrery("run", self.scenario(system, fault(5, "crash", "agent", 3), seconds=15), codes=(1,)).stdout
         self.assertRegex(report, r"Finding .*crashed at 5 s, and \d+ requests")
 
     def test_a_pod_returns_after_the_last_of_overlapping_crashes(self) -> None:
@@ -78,7 +78,7 @@ class ReportTest(SupervisedRuns):
                 (service(liveness_probe=FAST), fault(1, "pause"), ["since f"]),
                 (service(), fault(1, "pause"), ["f"]), (plain, fault(1, "kill"), ["f"])):
             file = self.scenario({"user": USER, "web": web}, one | {"id": "f"}, seconds=3)
-            result = json.loads(self.orrery("run", file, "--json").stdout)["runs"][0]
+            result = self.run_despite_outages(file)
             self.assertEqual([phase["name"] for phase in result["phases"]], ["before", *names], one)
         self.assertIn("from rolling update on, 3 s to 24 s", self.orrery("run", "deployment/rollout-drops").stdout)
 
@@ -104,8 +104,8 @@ class ReportTest(SupervisedRuns):
 
 class ProgramNodeTest(SupervisedRuns):
     def run_program(self, code: str, system: Settings, *faults: Settings) -> None:
-        self.orrery("run", self.scenario({"user": USER, **system}, *faults, seconds=18), "--trace", "run.orrery",
-                    "--node", f"web={self.write('web.py', code)}")
+        self.run_despite_outages(self.scenario({"user": USER, **system}, *faults, seconds=18), "--trace", "run.orrery",
+                                 "--node", f"web={self.write('web.py', code)}")
 
     def test_a_program_is_probed_replaced_and_restarted(self) -> None:
         web = service(start_time="1s", pre_stop="2s", grace="2s", liveness_probe=FAST, readiness_probe=FAST)

@@ -229,7 +229,7 @@ class ResourcesTest(ProgramTest):
             app = service("10ms", {"cores": 2}) | {"workers": workers}
             self.measure({"user": client("poisson rate=300/s"), "app": app})
             self.assertEqual(self.result["load"].get("is_of_cpu", False), workers > 1)
-            self.assertIn(f"{name} is the bottleneck", self.orrery("run", "q.yaml", "--metrics").stdout)
+            self.assertIn(f"{name} is the bottleneck", self.orrery("run", "q.yaml", "--metrics", codes=(0, 1)).stdout)
         text = self.orrery("batch", "q.yaml", "--out", "r", "--seeds", "1..2", "--jobs", "1", "--vary",
                            "system.user.arrivals.rate=50/s,300/s", "--target",
                            "{ metric: latency, stat: p99, at_most: 50ms }").stdout

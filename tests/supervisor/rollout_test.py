@@ -33,7 +33,7 @@ class RolloutTest(ProgramTest):
     def simulate(self, scenario: Settings, *options: str) -> str:
         (self.folder / "run.orrery").unlink(missing_ok=True)
         file = self.write("test.yaml", json.dumps(scenario))
-        return str(self.json("run", file, *options, "--trace", "run.orrery", codes=(0,))["runs"][0]["fingerprint"])
+        return str(self.run_despite_outages(file, *options, "--trace", "run.orrery")["fingerprint"])
 
     def events(self, name: str, column: str = "round(seconds, 1)") -> list[Any]:
         return [row[0] for row in self.sql("run.orrery", f"SELECT {column} FROM log WHERE '{name}' IN (name, kind)")]

@@ -55,7 +55,7 @@ class Spares(ProgramTest):
         return self.json("run", self.write("a.yaml", json.dumps(scenario)), *options)["runs"][0]
 
     def assert_holds(self, scenario: Settings, *expectations: Settings) -> None:
-        run = self.result({**scenario, "expect": expectations})
+        run = self.result({**scenario, "expect": expectations, "accept": ["failed requests"]})
         self.assertEqual(run["verdict"], "held", run["expectations"])
 
     def with_section(self, scenario: Settings, seed: int, section: str) -> Any:

@@ -36,9 +36,10 @@ class SupervisedRuns(ProgramTest):
         return str(self.write("test.yaml", json.dumps(
             {"orrery": 1, "title": "Life cycle", "run_for": f"{seconds}s", "system": system, "faults": faults})))
 
-    def simulate(self, system: Settings, *faults: Settings, seconds: int = 30) -> None:
+    def simulate(self, system: Settings, *faults: Settings, seconds: int = 30, accept: str = "") -> None:
         (self.folder / "run.orrery").unlink(missing_ok=True)
-        self.orrery("run", self.scenario(system, *faults, seconds=seconds), "--trace", "run.orrery")
+        self.run_despite_outages(self.scenario(system, *faults, seconds=seconds), "--trace", "run.orrery",
+                                 f"--set=accept=[{accept}]")
 
     def times(self, name: str, node: str = "web-1") -> list[float]:
         query = f"SELECT round(seconds, 1) FROM log WHERE '{name}' IN (name, kind) AND node LIKE '{node}'"

@@ -258,7 +258,7 @@ std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, 
   for (const Tally& tally : tallies) verdict = combined(verdict, tally.verdict());
   std::string tail = replays;
   if (!runs.quiet) tail += "\n";
-  tail += accept_text(names, paint);
+  tail += accept_text(names, paint, page());
   // A seed whose last variants did not run counts only if it has failed.
   const std::uint64_t judged = finished + (finished < seeds && looked_at.contains(runs.seeds[finished]) ? 1 : 0);
   const char* const idle = std::ranges::any_of(tallies, &Tally::has_idle_fault) ? "; a fault was not tested" : "";
@@ -406,7 +406,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   if (!between.is_empty())
     print(fmt::format("\n{}\n{}", paint.bold("Between the variants"),
                       between.rows_text(paint) + between.replays_text(runs)));
-  print(accept_text(names, paint));
+  print(accept_text(names, paint, page()));
   if (!caveat.empty()) print(fmt::format("{}  {}\n", padded("Verdict", 11), hanging(caveat, 13, page())));
   return code;
 }

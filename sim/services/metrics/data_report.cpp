@@ -170,7 +170,8 @@ void DataMeasure::on_system(const SystemGraph& system) {
 // A service without damage or held-up steps has no account.
 std::optional<double> DataMeasure::figure(std::string_view metric, std::string_view) const {
   const auto is_measured = [&](const DataAccount& account) { return groups_.contains(account.group); };
-  const bool is_of_any_group = find_damage(metric) != nullptr || metric == "background_steps_held_up";
+  const bool is_of_any_group =
+      find_damage(metric) != nullptr || metric == "data_duplicated" || metric == "background_steps_held_up";
   if (!report_ || (!is_of_any_group && std::ranges::none_of(report_->accounts, is_measured))) return std::nullopt;
   return static_cast<double>(report_->count(metric, groups_));
 }
