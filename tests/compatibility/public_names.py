@@ -108,7 +108,9 @@ class PublicNames(ProgramTest):
         yield from json_names(self.json_lines(*batch), "batch")
         yield from json_names(self.json("rerun", "out"), "rerun")
         self.orrery("export", "run.orrery", "--to", "csv", "-o", "out/export.csv")
-        fuzz = ["cqrs/write-and-publish", "--runs", 20, "--shrink-runs", 2]
+        # A violation that the scenario expects would be no finding.
+        dual_write = (scenarios / "cqrs/write-and-publish.yaml").read_text().replace("is: violated, ", "")
+        fuzz = [self.write("dual-write.yaml", dual_write), "--runs", 20, "--shrink-runs", 2]
         # The keys below `faults` are the kinds that happened to be drawn.
         yield from (name for name in json_names(self.json("fuzz", *fuzz), "fuzz") if ".variants.faults." not in name)
         grade = ["grade", "circuit-breaker", self.write("empty.py", ""), "--no-sandbox", "--out", "out"]

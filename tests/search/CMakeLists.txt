@@ -1,5 +1,5 @@
 # The tests of sim/analysis/fuzz. tests/fuzz fuzzes the file readers, and tests/planted measures what the search finds.
-foreach(name false_alarms flaws fuzz parts shrink)
+foreach(name false_alarms flaws fuzz harms parts shrink)
   orrery_python_test("search: ${name}" ${name}_test.py)
 endforeach()
 

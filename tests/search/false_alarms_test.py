@@ -12,6 +12,7 @@ system:
   shop: { kind: publisher, publishes_to: orders, arrivals: poisson rate=10/s }
   orders: { kind: topic }
   packer: { kind: subscriber, subscribes_to: orders, service_time: 50ms, max_outstanding: 1 }
+accept: [repeated effects at packer]
 expect:
   - { invariants: all }
 """

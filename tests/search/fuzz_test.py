@@ -1,11 +1,12 @@
 """`orrery fuzz`: what it finds, what it must not report, and its output."""
 import json
+import re
 import signal
 import subprocess
 from xml.etree import ElementTree
 
 import suite
-from search_harness import DUAL_WRITE, QUEUE, SearchTest
+from search_harness import DUAL_WRITE, QUEUE, TESTS, SearchTest
 
 # The service queues without bound and works on expired requests, so retries keep it overloaded for good.
 METASTABLE = """orrery: 1
@@ -35,9 +36,14 @@ expect: [{ invariants: all }]
 
 
 class Fuzz(SearchTest):
+    def strict_example(self):
+        """The shipped dual write, without the lines that accept its damage."""
+        text = (TESTS.parent / "scenarios/cqrs/write-and-publish.yaml").read_text()
+        return self.write("strict.yaml", re.sub(r"(?m)^.*(is: violated|accept:).*\n", "", text))
+
     @suite.slow
     def test_the_dual_write_is_found_without_its_script_and_shrunk_to_one_fault(self):
-        report = self.fuzz("cqrs/write-and-publish", "--variant", "told-once", "--drop-faults", "--first", runs=50,
+        report = self.fuzz(self.strict_example(), "--variant", "told-once", "--drop-faults", "--first", runs=50,
                            codes=(1,))
         finding = self.finding(report, "view-is-fold")
         self.assertEqual(finding["example"]["after"]["faults"], 1)
@@ -47,10 +53,10 @@ class Fuzz(SearchTest):
 
     @suite.slow
     def test_no_invariant_passes_that_an_example_violates(self):
-        search = ("fuzz", "cqrs/write-and-publish", "--variant=told-once", "--drop-faults", "--seeds=8..12")
+        search = ("fuzz", self.strict_example(), "--variant=told-once", "--drop-faults", "--seeds=8..12")
         report = self.json(*search, "--junit=out.xml")
         example = self.finding(report, "view-is-fold")["example"]
-        self.write("all.yaml", example["scenario_text"].replace("invariants: view-is-fold", "invariants: all"))
+        self.write("all.yaml", example["scenario_text"])
         violated = {one["name"] for one in self.json("run", "all.yaml")["runs"][0]["invariants"] if one["violations"]}
         self.assertLess({"all-shown", "nothing-lost"}, violated)
         self.assertEqual({"view-is-fold", *example["also_violates"]}, violated)
@@ -59,7 +65,7 @@ class Fuzz(SearchTest):
         self.assertEqual({case.get("name") for case in cases}, violated)
         printed = self.orrery(*search, codes=(1,)).stdout
         self.assertNotRegex(printed.partition("Held")[2], "|".join(violated))
-        self.assertIn("Verdict  4 of 5 runs failed, with 1 kind of failure", printed)
+        self.assertIn("Verdict  4 of 5 runs failed, with 3 kinds of failure", printed)
 
     def test_a_sound_design_has_no_finding_and_leaves_no_file(self):
         report = self.fuzz("dual.yaml", "--set", "system.orders.feed.outbox=true", runs=30, codes=(0,))
@@ -99,7 +105,9 @@ class Fuzz(SearchTest):
         report = self.fuzz("inserts.yaml", runs=3, codes=(4,))
         self.assertEqual(report["verdict"], "undecided")
         self.assertIn("no invariant was exercised", report["variants"][0]["no_evidence_because"])
-        self.assertIn("no evidence", self.orrery("fuzz", "inserts.yaml", "--runs", 1, "-q", codes=(4,)).stdout)
+        printed = self.orrery("fuzz", "inserts.yaml", "--runs", 1, "-q", "--junit=out.xml", codes=(4,)).stdout
+        self.assertIn("no evidence", printed)
+        self.assertIsNotNone(ElementTree.parse(self.folder / "out.xml").find(".//testcase/error"))
 
     @suite.long
     def test_expectations_are_checked_on_request(self):
@@ -143,6 +151,20 @@ class Fuzz(SearchTest):
             report = json.loads(search.communicate()[0])
         self.assertEqual((search.returncode, report["interrupted"]), (1, True))
         self.reproduce(report["findings"][0])
+
+    def test_ctrl_c_without_a_failure_is_undecided(self):
+        for form in "--json", "--quiet":
+            command = [self.program, "fuzz", "queue.yaml", "--for=1h", "--kinds=crash", "--jobs=1", "--progress",
+                       "--junit=out.xml", form]
+            with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+                                  text=True) as search:
+                search.stderr.readline()
+                search.send_signal(signal.SIGINT)
+                printed = search.communicate()[0]
+            self.assertEqual(search.returncode, -signal.SIGINT)
+            self.assertRegex(printed, '"verdict": ?"undecided"|Verdict  undecided: interrupted')
+            self.assertNotIn("no failure", printed)
+            self.assertIsNotNone(ElementTree.parse(self.folder / "out.xml").find(".//testcase/error"))
 
     @suite.long
     def test_bad_usage(self):

@@ -52,4 +52,9 @@ class SearchTest(ProgramTest):
         if finding["kind"] == "invariant":
             violated = next(one for one in result["invariants"] if one["name"] == finding["name"])
             self.assertIn(finding["text"], [first["text"] for first in violated["first_violations"]])
+        unaccepted = {harm["name"] for harm in result["harms"] if harm["status"] == "unaccepted"}
+        if finding["kind"] in ("damage", "outage"):
+            self.assertIn(finding["name"], unaccepted)
+        if finding["kind"] != "outage":
+            self.assertNotRegex(str(unaccepted), "failed|outages")
         return result

@@ -179,7 +179,8 @@ test("the matrix is that of orrery weak-points, its cells open their runs, and o
 });
 
 test("Random faults gives the example that orrery fuzz gives, and Back returns to the user's scenario", async t => {
-  const text = readFileSync("scenarios/cqrs/write-and-publish.yaml", "utf8"), variant = text.match(/variants:[^]*?id: ([\w-]+)/)[1];
+  const text = readFileSync("scenarios/cqrs/write-and-publish.yaml", "utf8").replace(/.*is: violated.*\n/, "");
+  const variant = text.match(/variants:[^]*?id: ([\w-]+)/)[1];
   const user = await visit(t, text), own = await user.ran();
   await user.analyse("Random faults");
   await user.press("Ignore the expectations");

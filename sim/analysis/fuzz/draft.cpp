@@ -8,6 +8,8 @@
 #include "core/check.h"
 #include "core/value_text.h"
 #include "patterns/registry.h"
+#include "patterns/risks.h"
+#include "scenario/checks/group_checks.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/expectations/condition_words.h"
@@ -17,6 +19,7 @@
 #include "scenario/language/language.h"
 #include "scenario/language/settings.h"
 #include "scenario/read_choices.h"
+#include "services/metrics/data_report.h"
 
 namespace orrery::fuzz {
 
@@ -49,6 +52,30 @@ void pin_expectation(YamlNode& item, const FaultTimes& times) {
   } else if (const auto fault = read_instant(text_at(item, "during")); fault && !fault->fault.empty()) {
     put(item, "during", text_node(fmt::format("{}..{}", absolute(*fault), absolute({fault->fault, true, {}}))));
   }
+}
+
+std::vector<HarmName> take_accepted(Draft& draft) {
+  std::vector<HarmName> names;
+  for (const YamlNode* item : items_at(draft.root, "accept"))
+    if (const auto name = read_harm_name(item->text)) names.push_back(*name);
+  erase(draft.root, "accept");
+  return names;
+}
+
+void put_accepted(Draft& draft, const std::vector<HarmName>& names) {
+  std::vector<YamlNode> items;
+  items.reserve(names.size());
+  for (const HarmName& name : names) items.push_back(text_node(name.text()));
+  put_list(draft.root, "accept", items);
+}
+
+void accept_harm(Draft& draft, const HarmName& harm) {
+  std::vector<HarmName> names = take_accepted(draft);
+  if (!is_accepted(names, harm)) {
+    std::erase_if(names, [&](const HarmName& one) { return harm.covers(one); });
+    names.push_back(harm);
+  }
+  put_accepted(draft, names);
 }
 
 }  // namespace
@@ -119,6 +146,32 @@ void pin_times(Draft& draft, const Scenario& scenario, std::uint64_t seed) {
   }
   erase(draft.root, "nemesis");
   for (YamlNode& item : draft.expectations) pin_expectation(item, plan->times);
+}
+
+void accept_outages(Draft& draft) {
+  for (const SevereHarm harm : {SevereHarm::failed_requests, SevereHarm::failed_job_runs, SevereHarm::leader_outages})
+    accept_harm(draft, {harm});
+}
+
+void accept_as_in(Draft& draft, const RunResult& result) {
+  for (const RunHarm& harm : result.harms)
+    if (harm.status == RunHarm::Status::accepted) accept_harm(draft, harm.name);
+  for (const InvariantFinding& invariant : result.invariants)
+    if (invariant.breach_is_expected && !invariant.restates_harm && invariant.name != kNoDamage)
+      accept_harm(draft, {SevereHarm::violations, invariant.name});
+}
+
+void forget_accepted_at(Draft& draft, const std::string& group) {
+  std::vector<HarmName> names = take_accepted(draft);
+  std::erase_if(names, [&](const HarmName& one) { return one.subject == group; });
+  put_accepted(draft, names);
+}
+
+bool can_accept_damage(const YamlNode& expectation) {
+  const Metric* metric = find_metric(text_at(expectation, "metric"));
+  if (metric == nullptr) return false;
+  return metric->harm < Harm::failed_requests || &family_of(*metric) == &data_metrics ||
+         std::ranges::count(loss_metrics(), metric->name) + std::ranges::count(difference_metrics(), metric->name) > 0;
 }
 
 YamlNode fault_node(const Fault& fault) {

@@ -35,6 +35,15 @@ Draft draft_of(const ScenarioText& text, const LoadOptions& options);
 // expectations too. Then any fault can be removed. `scenario` is the loaded draft.
 void pin_times(Draft& draft, const Scenario& scenario, std::uint64_t seed);
 
+// These add to the draft's `accept`. The first is for drawn faults, after which only recovery counts.
+void accept_outages(Draft& draft);
+// What the run's expectations have accepted, so that the draft no longer needs them.
+void accept_as_in(Draft& draft, const RunResult& result);
+// Before the group is removed.
+void forget_accepted_at(Draft& draft, const std::string& group);
+// Whether the expectation is a bound that accepts damage if it holds.
+bool can_accept_damage(const YamlNode& expectation);
+
 // Of a fault with an absolute `at`.
 YamlNode fault_node(const Fault& fault);
 const FaultVerb* verb_of(const YamlNode& fault);

@@ -23,18 +23,18 @@ nlohmann::json stored_variant(const VariantReport& variant) {
                         {"time_ns", failure.time.nanoseconds()},
                         {"node", failure.node},
                         {"record", failure.record},
-                        {"expected", failure.is_expected},
                         {"runs", group.runs},
                         {"first_seed", group.first_seed},
                         {"simplest", group.simplest}});
   }
   for (const auto& [name, count] : variant.invariants)
-    invariants[name] = {count.exercised, count.undecided, count.unpromised};
+    invariants[name] = {count.exercised, count.undecided, count.unpromised, count.accepted};
   nlohmann::json damage = nlohmann::json::array();
   for (const auto& [key, entry] : variant.damage)
     damage.push_back({key.first, key.second, entry.worst.amount, entry.least, entry.runs});
   return {{"runs", variant.runs},
           {"damage", damage},
+          {"harms", variant.harms},
           {"failed_runs", variant.failed_runs},
           {"records", variant.records},
           {"failures", failures},
@@ -51,21 +51,22 @@ void restore_variant(const nlohmann::json& json, VariantReport& variant) {
   variant.failed_runs = json.value("failed_runs", std::uint64_t{0});
   json.at("records").get_to(variant.records);
   json.at("faults").get_to(variant.faults);
+  json.at("harms").get_to(variant.harms);
   json.at("recovery_runs").get_to(variant.recovery_runs);
   json.at("aborted").get_to(variant.aborted);
   json.at("aborted_seed").get_to(variant.aborted_seed);
   json.at("why_aborted").get_to(variant.why_aborted);
   for (const auto& [name, count] : json.at("invariants").items())
-    variant.invariants[name] = {count.at(0), count.at(1), count.at(2)};
+    variant.invariants[name] = {count.at(0), count.at(1), count.at(2), count.at(3)};
   for (const nlohmann::json& stored : json.value("damage", nlohmann::json::array())) {
     const HarmCount worst{stored.at(0), stored.at(1), stored.at(2)};
     variant.damage[{worst.kind, worst.subject}] = {{}, worst, 0, stored.at(3), stored.at(4)};
   }
   for (const nlohmann::json& stored : json.at("failures")) {
     FailureGroup& group = variant.failures.emplace_back();
-    group.failure = {
-        stored.at("kind"), stored.at("name"),   stored.at("text"),    Instant::nanoseconds(stored.at("time_ns")),
-        stored.at("node"), stored.at("record"), stored.at("expected")};
+    group.failure = {stored.at("kind"), stored.at("name"),
+                     stored.at("text"), Instant::nanoseconds(stored.at("time_ns")),
+                     stored.at("node"), stored.at("record")};
     stored.at("runs").get_to(group.runs);
     stored.at("first_seed").get_to(group.first_seed);
     stored.at("simplest").get_to(group.simplest);

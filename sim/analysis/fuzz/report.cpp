@@ -10,7 +10,6 @@
 #include "analysis/fuzz/draft.h"
 #include "core/value_text.h"
 #include "output/junit.h"
-#include "scenario/checks/group_checks.h"
 
 namespace orrery::fuzz {
 
@@ -44,6 +43,23 @@ std::vector<std::string> other_violation_names(const Shrunk& example) {
   return names;
 }
 
+std::string accept_line_of(const VariantReport& variant) {
+  HarmNames names;
+  variant.add_harms_to(names);
+  return names.accept_line();
+}
+
+// Why the variant does not pass, apart from its failures.
+Finding doubt_about(const VariantReport& variant, const ReportContext& context) {
+  if (!variant.failures.empty()) return {Verdict::unchecked, {}};
+  if (!context.is_search) {
+    const auto original = context.originals.find(variant.variant);
+    return original != context.originals.end() ? original->second : Finding{Verdict::undecided, "the run did not end"};
+  }
+  const std::string why = variant.why_no_evidence();
+  return why.empty() ? Finding{Verdict::held, {}} : Finding{Verdict::undecided, "no evidence: " + why};
+}
+
 // In a run of the search, or in an example.
 bool is_violated(const VariantReport& variant, const std::string& invariant) {
   return std::ranges::any_of(variant.failures, [&](const FailureGroup& group) {
@@ -56,8 +72,7 @@ std::string group_text(const VariantReport& variant, const FailureGroup& group, 
                        const Page& page, const Paint& paint) {
   std::string text = fmt::format("  {}", paint.verdict(Verdict::failed, headline(group.failure)));
   if (context.is_search) text += fmt::format(" in {} of {}", group.runs, counted(variant.runs, "run"));
-  text += group.failure.is_expected ? " (the scenario expects this violation)\n" : "\n";
-  text += wrapped(detail_text(shown_failure(group)), page.width, "    ");
+  text += "\n" + wrapped(detail_text(shown_failure(group)), page.width, "    ");
   if (!group.example)
     return text + fmt::format("    the run with seed {} did not fail again as a scenario file\n", group.first_seed);
   const Shrunk& example = *group.example;
@@ -76,9 +91,13 @@ std::vector<std::string> unexercised_invariants(const VariantReport& variant) {
 }
 
 std::string coverage_text(const VariantReport& variant, const Page& page) {
-  std::vector<std::string> held, undecided, unpromised, kinds;
+  std::vector<std::string> held, accepted, undecided, unpromised, kinds;
   for (const auto& [name, count] : variant.invariants) {
     if (is_violated(variant, name)) continue;
+    if (count.accepted > 0) {
+      accepted.push_back(fmt::format("{} violated in {}", name, counted(count.accepted, "run")));
+      continue;
+    }
     if (count.undecided > 0) undecided.push_back(fmt::format("{} in {}", name, counted(count.undecided, "run")));
     if (!count.unpromised.empty())
       unpromised.push_back(name);
@@ -94,12 +113,11 @@ std::string coverage_text(const VariantReport& variant, const Page& page) {
                           hanging(fmt::format("{}", fmt::join(items, ", ")), 19, {page.width, true}));
   };
   row("Held", held);
+  row("Accepted", accepted);
   row("Never exercised", unexercised_invariants(variant));
   row("Undecided", undecided);
   row("Not promised", unpromised);
   for (const std::string& phrase : variant.damage_phrases()) row("Damage", {phrase});
-  if (!variant.damage.empty() && !variant.invariants.contains(std::string(kNoDamage)))
-    row("", {"add `no damage` to the scenario's `expect` to get a small example of any damage"});
   row("Recovery", {variant.why_no_recovery.empty() ? fmt::format("checked in {}", counted(variant.recovery_runs, "run"))
                                                    : "not checked: " + variant.why_no_recovery});
   if (variant.expectations > 0)
@@ -114,10 +132,28 @@ std::string coverage_text(const VariantReport& variant, const Page& page) {
   return text;
 }
 
-Verdict search_verdict(const Report& report, const ReportContext& context) {
-  if (report.failures() > 0) return Verdict::failed;
-  const auto has_evidence = [](const VariantReport& variant) { return variant.why_no_evidence().empty(); };
-  return !context.is_search || std::ranges::all_of(report.variants, has_evidence) ? Verdict::held : Verdict::undecided;
+std::string verdict_words(const Report& report, const ReportContext& context) {
+  const std::size_t failures = report.failures();
+  const Verdict found = search_verdict(report, context);
+  const std::string runs = counted(report.runs(), "run");
+  if (failures > 0)
+    return context.is_search ? fmt::format("{} of {} failed, with {} of failure", report.failed_runs(), runs,
+                                           counted(failures, "kind"))
+                             : fmt::format("{} at seed {}", counted(failures, "failure"), context.first_seed);
+  if (found == Verdict::failed) return fmt::format("the run at seed {} fails in another way", context.first_seed);
+  if (context.is_interrupted) return "undecided: interrupted after " + runs;
+  HarmNames names;
+  std::uint64_t aborted = 0;
+  for (const VariantReport& variant : report.variants) {
+    variant.add_harms_to(names);
+    aborted += variant.aborted;
+  }
+  std::string text =
+      context.is_search ? "no failure in " + runs : fmt::format("no failure at seed {}", context.first_seed);
+  if (aborted > 0) text += fmt::format(" ({} aborted)", aborted);
+  if (found != Verdict::held) text = fmt::format("{}: {}", verdict_text(found), text);
+  if (found == Verdict::undecided && context.is_search) text += ", but no evidence";
+  return text + names.accepted_clause();
 }
 
 nlohmann::ordered_json size_json(const CaseSize& size) {
@@ -130,7 +166,7 @@ nlohmann::ordered_json group_json(const VariantReport& variant, const FailureGro
   nlohmann::ordered_json json{{"variant", variant.variant},
                               {"kind", kind_text(group.failure.kind)},
                               {"name", group.failure.name},
-                              {"expected", group.failure.is_expected},
+                              {"expected", false},  // a released key: what is expected is no failure
                               {"runs", group.runs},
                               {"first_seed", group.first_seed},
                               {"text", failure.text},
@@ -139,6 +175,8 @@ nlohmann::ordered_json group_json(const VariantReport& variant, const FailureGro
                               {"record", failure.record},
                               {"headline", headline(failure)},
                               {"example", nullptr}};
+  if (const std::string line = accept_line_of(variant); is_harm(group.failure) && !line.empty())
+    json["accept_line"] = line;
   if (!group.example) return json;
   const ExampleFile file = context.file_of(variant, group);
   json["example"] = {{"file", file.path},
@@ -159,15 +197,20 @@ output::JunitSuite junit_suite(const VariantReport& variant, const ReportContext
   };
   for (const auto& [name, count] : variant.invariants)
     add(name, !count.unpromised.empty()         ? "not promised: " + count.unpromised
+              : count.accepted > 0              ? "violated, which the scenario accepts"
               : count.exercised == 0            ? "never exercised"
               : count.undecided == variant.runs ? "undecided in every run"
                                                 : "");
   const std::string why_unchecked = variant.why_no_recovery.empty() ? "checked in no run" : variant.why_no_recovery;
   if (context.is_search)
     add(std::string(kind_text(Failure::Kind::recovery)), variant.recovery_runs > 0 ? "" : why_unchecked);
-  if (!variant.damage.empty())
-    add(output::kDamageCase,
-        fmt::format("damaged{}: {}", damage_clause(variant.worst_damage()), fmt::join(variant.damage_phrases(), "; ")));
+  for (const auto& [name, is_accepted] : variant.harms)
+    if (is_accepted) add("no " + name, "the scenario accepts " + name);
+  if (const Finding doubt = doubt_about(variant, context); !passes(doubt.verdict)) {
+    const std::string name = context.is_search ? "the search has evidence" : "the run passes";
+    cases[name] = {name, doubt.verdict == Verdict::failed ? Result::failure : Result::error, doubt.figure,
+                   std::string(verdict_text(doubt.verdict))};
+  }
   for (const FailureGroup& group : variant.failures) {
     if (!group.example) continue;
     for (const Failure& other : group.example->other_violations)
@@ -175,11 +218,15 @@ output::JunitSuite junit_suite(const VariantReport& variant, const ReportContext
                            fmt::format("in the example for {}, {}", group.failure.name, detail_text(other)),
                            std::string(kind_text(other.kind)), group_text(variant, group, context, {}, Paint())};
   }
-  for (const FailureGroup& group : variant.failures)
-    cases[group.failure.name] = {group.failure.name,
-                                 group.failure.kind == Failure::Kind::crash ? Result::error : Result::failure,
-                                 detail_text(shown_failure(group)), std::string(kind_text(group.failure.kind)),
-                                 group_text(variant, group, context, {}, Paint())};
+  const std::string line = accept_line_of(variant);
+  for (const FailureGroup& group : variant.failures) {
+    const Failure& failure = group.failure;
+    const std::string name = failure.kind >= Failure::Kind::damage ? "no " + failure.name : failure.name;
+    cases[name] = {name, failure.kind == Failure::Kind::crash ? Result::error : Result::failure,
+                   detail_text(shown_failure(group)), std::string(kind_text(failure.kind)),
+                   group_text(variant, group, context, {}, Paint()) +
+                       (is_harm(failure) && !line.empty() ? "    to tolerate it: " + line : "")};
+  }
   output::JunitSuite suite{variant.variant.empty() ? context.scenario : context.scenario + " " + variant.variant};
   for (auto& [name, test] : cases) suite.cases.push_back(std::move(test));
   return suite;
@@ -187,39 +234,37 @@ output::JunitSuite junit_suite(const VariantReport& variant, const ReportContext
 
 }  // namespace
 
+Verdict search_verdict(const Report& report, const ReportContext& context) {
+  Verdict verdict = context.is_interrupted ? Verdict::undecided : Verdict::unchecked;
+  for (const VariantReport& variant : report.variants)
+    verdict = combined(verdict, variant.failures.empty() ? doubt_about(variant, context).verdict : Verdict::failed);
+  return verdict;
+}
+
 std::string report_text(const Report& report, const ReportContext& context, bool is_quiet, const Page& page,
                         const Paint& paint) {
   std::string text;
   for (const VariantReport& variant : report.variants) {
     const bool tells_coverage = context.is_search && !is_quiet;
-    const std::string doubt = context.is_search ? variant.why_no_evidence() : "";
-    if (variant.failures.empty() && doubt.empty() && !tells_coverage) continue;
+    const Finding doubt = doubt_about(variant, context);
+    if (variant.failures.empty() && passes(doubt.verdict) && !tells_coverage) continue;
     if (!variant.variant.empty()) text += paint.bold("Variant " + variant.variant) + "\n";
     for (const FailureGroup& group : variant.failures) text += group_text(variant, group, context, page, paint) + "\n";
-    if (!doubt.empty()) text += fmt::format("  {}\n\n", paint.verdict(Verdict::undecided, "no evidence: " + doubt));
+    // The line is never wrapped, so that it can be copied.
+    if (const std::string line = accept_line_of(variant); !line.empty())
+      text += fmt::format("  {}\n    {}\n\n", kAcceptHint, line);
+    if (!passes(doubt.verdict)) text += fmt::format("  {}\n\n", paint.verdict(doubt.verdict, doubt.figure));
     if (tells_coverage) text += coverage_text(variant, page) + "\n";
   }
-  const std::size_t failures = report.failures();
-  std::string verdict = failures == 0 ? "no failure" : counted(failures, "failure");
-  if (!context.is_search)
-    verdict += fmt::format(" at seed {}", context.first_seed);
-  else if (failures == 0)
-    verdict += fmt::format(" in {}", counted(report.runs(), "run"));
-  else
-    verdict = fmt::format("{} of {} failed, with {} of failure", report.failed_runs(), counted(report.runs(), "run"),
-                          counted(failures, "kind"));
+  // As in a single run, damage is never green.
   const Verdict found = search_verdict(report, context);
-  if (found == Verdict::undecided) verdict = fmt::format("undecided: {}, but no evidence", verdict);
-  std::vector<HarmCount> damage;
-  for (const VariantReport& variant : report.variants)
-    for (const HarmCount& harm : variant.worst_damage()) damage.push_back(harm);
-  // A failure speaks for itself. As in a single run, damage is never green.
-  if (failures == 0) verdict += damage_clause(damage);
-  const Verdict tone = found == Verdict::held && context.is_interrupted ? Verdict::undecided : found;
-  if (tone != Verdict::held || damage.empty()) verdict = paint.verdict(tone, verdict);
-  text += fmt::format("Verdict  {}\n", verdict);
-  if (context.is_interrupted)
-    text += failures == 0 ? "Interrupted\n" : "Interrupted; `orrery shrink FILE --seed N` reduces an example further\n";
+  const bool is_plain = passes(found) && std::ranges::any_of(report.variants, [](const VariantReport& one) {
+                          return !one.damage.empty();
+                        });
+  const std::string words = verdict_words(report, context);
+  text += fmt::format("Verdict  {}\n", is_plain ? words : paint.verdict(found, words));
+  if (context.is_interrupted && report.failures() > 0)
+    text += "Interrupted; `orrery shrink FILE --seed N` reduces an example further\n";
   return text;
 }
 
@@ -239,8 +284,10 @@ nlohmann::ordered_json report_json(const Report& report, const ReportContext& co
                             {"exercised_runs", count.exercised},
                             {"undecided_runs", count.undecided},
                             {"not_promised_because", count.unpromised},
-                            {"violated", is_violated(variant, name)}});
-    Json damage = Json::array();
+                            {"violated", is_violated(variant, name) || count.accepted > 0}});
+    Json damage = Json::array(), accepted = Json::array();
+    for (const auto& [name, is_accepted] : variant.harms)
+      if (is_accepted) accepted.push_back(name);
     for (const auto& [key, entry] : variant.damage)
       damage.push_back({{"metric", key.first}, {"of", key.second}, {"most", entry.worst.amount}, {"runs", entry.runs}});
     json["variants"].push_back({{"variant", variant.variant},
@@ -253,6 +300,7 @@ nlohmann::ordered_json report_json(const Report& report, const ReportContext& co
                                 {"faults", variant.faults},
                                 {"damage", damage},
                                 {"damage_phrases", variant.damage_phrases()},
+                                {"accepted", accepted},
                                 {"recovery_runs", variant.recovery_runs},
                                 {"recovery_not_checked_because", variant.why_no_recovery},
                                 {"aborted_runs", variant.aborted},

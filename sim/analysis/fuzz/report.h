@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <string>
 
 #include <nlohmann/json.hpp>
@@ -23,13 +24,18 @@ struct ReportContext {
   bool is_search = true;  // false: one run was shrunk
   bool is_interrupted = false;
   std::function<ExampleFile(const VariantReport&, const FailureGroup&)> file_of = {};
+  // Of shrinking: by variant, the verdict of the original run and objection_of() it.
+  std::map<std::string, Finding> originals = {};
 };
+
+// The text, the JSON, the JUnit report and the exit code all follow this.
+Verdict search_verdict(const Report& report, const ReportContext& context);
 
 // `is_quiet`: only the failures and the verdict.
 std::string report_text(const Report& report, const ReportContext& context, bool is_quiet, const Page& page,
                         const Paint& paint);
 nlohmann::ordered_json report_json(const Report& report, const ReportContext& context);
-// A suite for each variant, with a case for each invariant and one for recovery.
+// A suite for each variant, with a case for each invariant and harm, and one for recovery.
 std::string report_junit(const Report& report, const ReportContext& context);
 
 }  // namespace orrery::fuzz

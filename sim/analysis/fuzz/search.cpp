@@ -10,6 +10,7 @@
 #include "core/value_text.h"
 #include "input/input_report.h"
 #include "output/interrupt.h"
+#include "scenario/checks/group_checks.h"
 
 namespace orrery::fuzz {
 
@@ -52,6 +53,38 @@ std::string check_kinds(const SearchOptions& options, const std::vector<std::sha
 
 }  // namespace
 
+void VariantReport::note_harms(const RunResult& result, bool with_outages) {
+  const auto note_damage = [&](const HarmName& name, const HarmCount& count) {
+    harms.emplace(name.text(), true);
+    HarmTally::Entry& entry = damage[{count.kind, count.subject}];
+    entry.least += count.amount;
+    entry.worst = {count.kind, count.subject, entry.least};
+    entry.runs = 1;
+  };
+  for (const HarmName& name : unaccepted_harms(result)) harms[name.text()] = false;
+  for (const RunHarm& harm : result.harms)
+    if (is_damage(harm.name.harm))
+      note_damage(harm.name, {harm.metric, harm.name.subject, harm.amount});
+    else if (with_outages && harm.status == RunHarm::Status::accepted)
+      harms.emplace(harm.name.text(), true);
+  for (const InvariantFinding& one : result.invariants)
+    if (one.breach_count > 0 && one.breach_is_expected && !one.restates_harm && one.name != kNoDamage)
+      note_damage({SevereHarm::violations, one.name},
+                  {std::string(HarmCount::kExpectedViolations), one.name, static_cast<double>(one.breach_count)});
+}
+
+void VariantReport::add_harms_to(HarmNames& names) const {
+  RunResult all;
+  all.accepted = listed;
+  for (const auto& [text, is_accepted] : harms)
+    all.harms.push_back({read_harm_name(text).value_or(HarmName()),
+                         {},
+                         0,
+                         {},
+                         is_accepted ? RunHarm::Status::accepted : RunHarm::Status::unaccepted});
+  names.add(all);
+}
+
 void VariantReport::add(const VariantReport& other) {
   runs += other.runs;
   failed_runs += other.failed_runs;
@@ -63,12 +96,14 @@ void VariantReport::add(const VariantReport& other) {
   });
   for (const auto& [name, count] : other.invariants) {
     InvariantCount& sum = invariants[name];
-    sum = {sum.exercised + count.exercised, sum.undecided + count.undecided, count.unpromised};
+    sum = {sum.exercised + count.exercised, sum.undecided + count.undecided, count.unpromised,
+           sum.accepted + count.accepted};
   }
   for (const auto& [kind, count] : other.faults) faults[kind] += count;
   if (other.aborted > 0 && (aborted == 0 || other.aborted_seed < aborted_seed))
     std::tie(aborted_seed, why_aborted) = std::tie(other.aborted_seed, other.why_aborted);
   aborted += other.aborted;
+  for (const auto& [name, is_accepted] : other.harms) harms.emplace(name, true).first->second &= is_accepted;
   for (const auto& [key, entry] : other.damage) {
     const auto [known, is_new] = damage.emplace(key, entry);
     if (is_new) continue;
@@ -87,13 +122,6 @@ std::vector<std::string> VariantReport::damage_phrases() const {
   return phrases;
 }
 
-std::vector<HarmCount> VariantReport::worst_damage() const {
-  std::vector<HarmCount> harms;
-  harms.reserve(damage.size());
-  for (const auto& [key, entry] : damage) harms.push_back(entry.worst);
-  return harms;
-}
-
 std::vector<std::string> VariantReport::never_exercised() const {
   std::vector<std::string> names;
   for (const auto& [name, count] : invariants)
@@ -103,11 +131,14 @@ std::vector<std::string> VariantReport::never_exercised() const {
 
 // As in `orrery run`, a system without invariants can pass, but not one whose invariants are all unexercised.
 std::string VariantReport::why_no_evidence() const {
-  if (runs == 0 || !failures.empty()) return {};
+  if (!failures.empty()) return {};
   if (aborted == runs) return "no run gave a result";
-  const auto is_decided = [&](const auto& one) { return one.second.exercised > 0 && one.second.undecided < runs; };
-  if (checks_expectations || std::ranges::any_of(invariants, is_decided)) return {};
-  if (!invariants.empty()) return "no invariant was exercised and decided";
+  if (faults.empty()) return "no fault was drawn";
+  for (const auto& [name, count] : invariants)
+    if (count.undecided == runs - aborted) return fmt::format("the invariant {} was undecided in every run", name);
+  const auto is_exercised = [&](const auto& one) { return one.second.exercised > 0; };
+  if (checks_expectations || std::ranges::any_of(invariants, is_exercised)) return {};
+  if (!invariants.empty()) return "no invariant was exercised";
   return recovery_runs == 0 ? "the system has no invariant, and recovery was not checked" : "";
 }
 
@@ -135,7 +166,7 @@ tl::expected<Search, std::string> Search::open(const ScenarioText& text, const L
   if (!scenarios) return tl::unexpected(scenarios.error().str());
   Search opened;
   for (const Scenario& scenario : *scenarios) {
-    auto subject = Subject::open(text, {scenario.variant, load.overrides}, options);
+    auto subject = Subject::open(text, scenario, options);
     if (!subject) return tl::unexpected(subject.error());
     opened.subjects_.push_back(*std::move(subject));
   }
@@ -202,7 +233,6 @@ void Search::find_example(std::size_t variant, FailureGroup& group) const {
     if (!shrunk) continue;
     used += shrunk->runs;
     if (!group.example || shrunk->after.faults < group.example->after.faults) group.example = shrunk;
-    group.example->failure.is_expected = failure.is_expected;
     if (group.example->after.faults <= 1 || used >= options_.shrink_runs || !goes_on) break;
   }
 }

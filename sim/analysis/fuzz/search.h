@@ -20,6 +20,7 @@
 #include "analysis/fuzz/catalog.h"
 #include "analysis/fuzz/failure.h"
 #include "analysis/fuzz/shrink.h"
+#include "run/checks.h"
 #include "run/harm_tally.h"
 #include "scenario/loader.h"
 
@@ -38,6 +39,7 @@ struct FailureGroup {
 struct InvariantCount {
   std::uint64_t exercised = 0, undecided = 0;  // runs
   std::string unpromised = {};                 // why the system does not promise it; empty: it does
+  std::uint64_t accepted = 0;                  // runs with a violation that the scenario accepts
 };
 
 struct VariantReport {
@@ -50,18 +52,24 @@ struct VariantReport {
   std::string why_no_recovery = {};                  // why it is never checked; empty: it is
   std::size_t expectations = 0;                      // of the scenario, on metrics, events and states
   bool checks_expectations = false;
+  std::vector<HarmName> listed = {};  // in the scenario's `accept`
   // Runs without a result, such as those that exceeded a limit, and the error of the one with the lowest seed.
   std::uint64_t aborted = 0, aborted_seed = 0;
   std::string why_aborted = {};
   std::uint64_t failed_runs = 0;
-  // By kind and subject. Damage is a failure only if it violates an invariant.
+  // By metric and subject, whether it is accepted or not.
   std::map<std::pair<std::string, std::string>, HarmTally::Entry> damage = {};
+  // By HarmName::text, whether every run with that harm accepted it. A search leaves out the outages.
+  std::map<std::string, bool> harms = {};
 
+  // For a report of one run.
+  void note_harms(const RunResult& result, bool with_outages = false);
   void add(const VariantReport& other);
+  // For the lines that name the harms of all its runs.
+  void add_harms_to(HarmNames& names) const;
   std::vector<std::string> never_exercised() const;
   // A phrase for each sort of damage, such as "db lost up to 3 writes, in 2 of 60 runs".
   std::vector<std::string> damage_phrases() const;
-  std::vector<HarmCount> worst_damage() const;
   // Why its runs prove nothing, although none has failed; empty if they do, or one has.
   std::string why_no_evidence() const;
 };

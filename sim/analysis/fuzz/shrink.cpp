@@ -28,18 +28,23 @@ CaseSize size_of(const Scenario& scenario, std::uint64_t seed) {
   return size;
 }
 
-// Keeps what makes `orrery run` report the failure.
+// Keeps what makes `orrery run` report the failure, and accepts what is no part of it.
 void keep_expectations(Draft& draft, const Outcome& outcome, const Failure& failure, bool keeps_all_failed) {
   std::vector<YamlNode> kept;
-  if (failure.kind == Failure::Kind::invariant)
-    put(kept.emplace_back(empty_map()), "invariants", text_node(failure.name));
   for (std::size_t i = 0; outcome && i < outcome->expectations.size(); ++i) {
     const ExpectationFinding& found = outcome->expectations[i];
-    const bool is_wanted = failure.kind == Failure::Kind::expectation && found.claim == failure.name && kept.empty();
-    if (found.finding.verdict == Verdict::failed && (is_wanted || keeps_all_failed))
-      kept.push_back(draft.expectations.at(i));
+    const YamlNode& item = draft.expectations.at(i);
+    // Damage within the scenario's tolerance would be no failure of that scenario.
+    const bool is_tolerance = can_accept_damage(item) && item.find("at_most") != nullptr;
+    const bool is_wanted = failure.kind == Failure::Kind::expectation
+                               ? found.claim == failure.name && kept.empty()
+                               : text_at(item, "invariants") == failure.name ||
+                                     (is_tolerance && is_harm(failure) && failure.kind != Failure::Kind::outage);
+    if (found.finding.verdict == Verdict::failed && (is_wanted || keeps_all_failed)) kept.push_back(item);
   }
   draft.expectations = std::move(kept);
+  if (outcome) accept_as_in(draft, *outcome);
+  if (failure.kind != Failure::Kind::outage) accept_outages(draft);
 }
 
 void reduce(Trials& trials) {
@@ -48,7 +53,9 @@ void reduce(Trials& trials) {
   const auto needs_short_run = [&] {
     Draft long_run = trials.best();
     put(long_run.root, "run_for", whole.root.find("run_for")->value);
-    return trials.failure().kind == Failure::Kind::invariant && trials.runs() > 0 && !trials.fails(long_run);
+    const Failure::Kind kind = trials.failure().kind;
+    return (kind == Failure::Kind::invariant || kind == Failure::Kind::damage) && trials.runs() > 0 &&
+           !trials.fails(long_run);
   };
   cut_run(trials);
   unroll_faults(trials);
@@ -71,10 +78,8 @@ void reduce(Trials& trials) {
   if (needs_short_run() && trials.insist(verified)) round_times(trials);
 }
 
-// Shrinking changes the run, so it can violate invariants that no run of the search did. Like the search, this also
-// checks those that a scenario has to ask for.
-std::vector<Failure> other_violations(Draft draft, const Failure& failure, const Trials& trials) {
-  put(draft.expectations.emplace_back(empty_map()), "invariants", text_node("all"));
+// Shrinking changes the run, so it can violate invariants that no run of the search did.
+std::vector<Failure> other_violations(const Draft& draft, const Failure& failure, const Trials& trials) {
   const auto scenario = draft.load(trials.options().prepare);
   if (!scenario) return {};
   const RunBody body = judged_body(*scenario, trials.options().seed, trials.most_records());
@@ -142,6 +147,7 @@ tl::expected<std::optional<Shrunk>, std::string> shrink(const ScenarioText& text
     const std::string& error = outcome.error().text;
     return tl::unexpected(error.ends_with('\n') ? error : fmt::format("orrery: {}\n", error));
   }
+  if (outcome && options.on_original) options.on_original(*outcome);
   if (options.choose) std::erase_if(failures, std::not_fn(options.choose));
   if (failures.empty() || (options.same && !options.same(outcome))) return std::nullopt;
 
@@ -155,7 +161,6 @@ tl::expected<std::optional<Shrunk>, std::string> shrink(const ScenarioText& text
   tidy_faults(trials);
 
   Shrunk shrunk{{}, options.seed, trials.failure(), size_of(*scenario, options.seed), {}, trials.runs()};
-  shrunk.failure.is_expected = failures.front().is_expected;
   if (const std::vector<std::string> lines = errors.lines(); !outcome && !lines.empty())
     shrunk.failure.text += fmt::format(" ({})", lines.back());
   if (options.checks_recovery) {

@@ -34,6 +34,7 @@ struct ShrinkOptions {
   // For the title and story: the expectation is the fuzzer's recovery check; the text was made from this variant.
   bool checks_recovery = false;
   std::string variant = {};
+  std::function<void(const RunResult&)> on_original = {};  // called with the run as it is, even if it has no failure
 };
 
 struct CaseSize {

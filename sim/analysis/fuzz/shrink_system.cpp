@@ -94,6 +94,7 @@ bool reduce_system(Trials& trials) {
   for (const std::string& group : client_groups(trials.best())) {
     Draft without = trials.best();
     erase(without.root.find("system")->value, group);
+    forget_accepted_at(without, group);
     if (trials.adopt({without})) {
       is_changed = true;
       continue;

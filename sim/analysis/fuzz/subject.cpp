@@ -10,8 +10,6 @@
 
 #include "engine/world.h"
 #include "faults/fault_times.h"
-#include "run/data_verdict.h"
-#include "run/finding_pipeline.h"
 #include "run/invariants.h"
 #include "run/run.h"
 #include "scenario/checks/group_checks.h"
@@ -34,44 +32,44 @@ constexpr char kClaimSeparator = '\n';
 constexpr double kStormRecords = 300'000, kStormFactor = 20;
 
 // Notes how many violations there are before the checkers learn that the run is over.
-class BeforeFinish final : public Sink {
+class BeforeFinish final : public Sink, public InvariantReader {
  public:
-  explicit BeforeFinish(const Invariants& invariants) : invariants_(invariants) {}
+  void read(const Invariants& invariants) override { invariants_ = &invariants; }
   bool reads_traffic() const override { return false; }
-  void on_batch(const RecordBatch&) override {}
-  void on_finish(Instant) override { violated_ = violated_checkers(); }
-  bool has_new_violation() const { return violated_checkers() > violated_; }
+  void on_batch(const RecordBatch&) override { violated_ = violated_checkers(); }
+  void on_finish(Instant) override { has_new_violation_ = violated_checkers() > violated_; }
+  bool has_new_violation() const { return has_new_violation_; }
 
  private:
   std::ptrdiff_t violated_checkers() const {
-    return std::ranges::count_if(invariants_.checkers(),
+    return std::ranges::count_if(invariants_->checkers(),
                                  [](const auto& checker) { return !checker->violations().empty(); });
   }
 
-  const Invariants& invariants_;
+  const Invariants* invariants_ = nullptr;
   std::ptrdiff_t violated_ = 0;
+  bool has_new_violation_ = false;
 };
 
-// Runs with the checkers alone. `planned_end` is Instant::max() if an invariant is first violated at the end.
+// Judges invariants and damage as `orrery run` does. The expectations only decide what is accepted. `planned_end` is
+// Instant::max() if an invariant is first violated at the end.
 tl::expected<RunResult, std::string> run_checked(const Scenario& scenario, std::uint64_t seed,
                                                  std::function<void(World&, FaultInjector&)> before_run) {
-  Invariants invariants(scenario);
-  BeforeFinish before_finish(invariants);
+  BeforeFinish before_finish;
   RunRequest request;
   request.seed = seed;
-  request.measures = false;
-  request.keeps_ledger = true;
-  request.sinks = {&before_finish, &invariants};
+  request.detail = RunDetail::verdict;
+  request.tells_story = false;
+  request.sinks = {&before_finish};
   constexpr std::uint64_t kReplayEvery = 20;  // a replay doubles the cost of a run with programs
   request.replays_programs = seed % kReplayEvery == 1;
   request.before_run = std::move(before_run);
   auto result = run_scenario(scenario, request);
   if (!result) return result;
-  // A program's error is there already.
-  add_findings(scenario, invariants, {}, true, *result);
   if (before_finish.has_new_violation()) result->planned_end = Instant::max();
-  result->findings = verdict_findings(*result);
-  std::erase_if(result->findings, [](const RunFinding& finding) { return !is_of_data(finding.kind); });
+  result->expectations.clear();
+  result->topics.clear();
+  result->metrics.clear();
   result->data = {};
   return result;
 }
@@ -137,16 +135,15 @@ struct Subject::Faults {
   const Duration horizon;  // by which the system must have recovered
 };
 
-tl::expected<std::shared_ptr<Subject>, std::string> Subject::open(const ScenarioText& text, const LoadOptions& load,
+tl::expected<std::shared_ptr<Subject>, std::string> Subject::open(const ScenarioText& text, const Scenario& original,
                                                                   const SearchOptions& options) {
   auto subject = std::make_shared<Subject>();
+  const LoadOptions load{original.variant, original.overrides};
   subject->variant_ = load.variant;
   subject->destructive_ = options.destructive;
+  subject->listed_ = original.accepted;
   Draft& draft = subject->draft_ = draft_of(text, load);
-  // The search checks the other invariants unasked.
-  std::erase_if(draft.expectations, [](const YamlNode& item) {
-    return is_about_invariants(item) && item.find("is") == nullptr && text_at(item, "invariants") != kNoDamage;
-  });
+  accept_outages(draft);
   // A drawn fault can take away the target of a scripted one.
   for (YamlNode& fault : draft.faults) put(fault, "optional", text_node("true"));
   auto scenario = draft.load(options.prepare);
@@ -154,7 +151,8 @@ tl::expected<std::shared_ptr<Subject>, std::string> Subject::open(const Scenario
   if (options.drops_faults) drop_faults(draft, *scenario);
   Draft& judged = subject->judged_draft_ = draft;
   std::erase_if(judged.expectations, is_about_invariants);
-  std::erase_if(draft.expectations, std::not_fn(is_about_invariants));
+  std::erase_if(draft.expectations,
+                [](const YamlNode& item) { return !is_about_invariants(item) && !can_accept_damage(item); });
   if (options.checks_expectations && !judged.expectations.empty()) {
     scenario = judged.load(options.prepare);
     if (!scenario) return tl::unexpected(scenario.error());
@@ -254,7 +252,8 @@ VariantReport Subject::empty_report() const {
   return {.variant = variant_,
           .why_no_recovery = why_no_recovery_,
           .expectations = judged_draft_.expectations.size(),
-          .checks_expectations = judged_.has_value()};
+          .checks_expectations = judged_.has_value(),
+          .listed = listed_};
 }
 
 RunBody Subject::body(std::uint64_t seed, const Journal* journal, Duration least) const {
@@ -322,6 +321,16 @@ tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Jour
   result = faults.limit.judge(std::move(result));
   if (!result) return result;
 
+  // A bound cannot accept the damage of a run that stops before its planned end.
+  if (end < scenario.run_for && std::ranges::any_of(draft_.expectations, can_accept_damage) &&
+      !unaccepted_harms(*result).empty()) {
+    Faults same(*this, seed, nullptr);
+    result = run_checked(lengthened(scenario_, end), seed, [&](World& world, FaultInjector& injector) {
+      same.nemesis.start(injector);
+      world.set_tap([&](const Record& record) { same.on_record(record, world); });
+    });
+    if (!result) return result;
+  }
   result->end = Instant::at(end);
   for (const Fault& fault : nemesis.faults())
     result->topics.push_back(
@@ -373,10 +382,9 @@ VariantReport Subject::report_of(std::uint64_t seed, const Outcome& first) {
     for (const InvariantFinding& found : outcome->invariants)
       if (found.name != kProgramInvariant)
         report.invariants[found.name] = {found.exercised + found.breach_count > 0 ? 1u : 0u,
-                                         found.doubt_count > 0 ? 1u : 0u, found.unpromised};
-    for (const HarmCount& harm : harms_of(*outcome))
-      if (is_damage(harm))
-        report.damage[{harm.kind, harm.subject}] = {.part = {}, .worst = harm, .least = harm.amount, .runs = 1};
+                                         found.doubt_count > 0 ? 1u : 0u, found.unpromised,
+                                         found.breach_count > 0 && found.breach_is_expected ? 1u : 0u};
+    report.note_harms(*outcome);
     if (const auto found = shortfall_of(*outcome)) {
       const Failure::Kind kind = Failure::Kind::recovery;
       failures.push_back({kind, std::string(kind_text(kind)), found->text, outcome->end, found->group});
@@ -401,9 +409,10 @@ ScenarioText Subject::script_of(std::uint64_t seed, const Failure& failure) {
   const Outcome outcome =
       is_expectation ? run_expectations(seed, &journal) : confirmed(seed, launch(body(seed, &journal)));
   Draft draft = draft_;
-  draft.expectations.clear();
-  if (failure.kind == Failure::Kind::invariant)
-    put(draft.expectations.emplace_back(empty_map()), "invariants", text_node(failure.name));
+  if (!is_harm(failure)) {
+    draft.expectations.clear();
+    if (const Outcome checked = is_expectation ? launch(body(seed)) : outcome) accept_as_in(draft, *checked);
+  }
   for (std::size_t i = 0; is_expectation && outcome && i < outcome->expectations.size(); ++i)
     if (outcome->expectations[i].claim == failure.name) draft.expectations.push_back(judged_draft_.expectations.at(i));
   // The drawn faults come after those of the nemesis, as they did in the run.

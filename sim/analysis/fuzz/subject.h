@@ -23,8 +23,8 @@ namespace orrery::fuzz {
 
 class Subject {
  public:
-  // The scenario must be valid. The error is the text to show.
-  static tl::expected<std::shared_ptr<Subject>, std::string> open(const ScenarioText& text, const LoadOptions& load,
+  // `original` is the variant, as loaded from the text. The error is the text to show.
+  static tl::expected<std::shared_ptr<Subject>, std::string> open(const ScenarioText& text, const Scenario& original,
                                                                   const SearchOptions& options);
 
   const std::vector<FaultKind>& kinds() const { return kinds_; }
@@ -33,7 +33,8 @@ class Subject {
   RunBody body(std::uint64_t seed, const Journal* journal = nullptr, Duration least = {}) const;
   // The report of this run alone.
   VariantReport report_of(std::uint64_t seed, const Outcome& first);
-  // The run as a scenario with scripted faults. It has an expectation only if the failure is one, or one of recovery.
+  // The run as a scenario with scripted faults. If the failure is an expectation or one of recovery, that is its only
+  // expectation.
   ScenarioText script_of(std::uint64_t seed, const Failure& failure);
 
  private:
@@ -54,8 +55,9 @@ class Subject {
   std::optional<Shortfall> shortfall_of(const RunResult& result);
 
   std::string variant_;
+  std::vector<HarmName> listed_;  // in the scenario's own `accept`
   bool destructive_ = false;
-  Draft draft_;
+  Draft draft_;  // with the expectations that can accept or forbid damage
   Scenario scenario_;
   Draft judged_draft_;              // with the expectations that are not about invariants
   std::optional<Scenario> judged_;  // loaded, if the search checks them

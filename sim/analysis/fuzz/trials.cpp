@@ -83,13 +83,14 @@ bool Trials::holds_without_faults(Draft draft) {
                          });
 }
 
-// A system that has lost a client it needs can fail without any fault.
+// A system that has lost a client it needs can fail without any fault. So can a run that is mostly start-up.
 bool Trials::fails_for_another_reason(const Draft& candidate) {
   if (needs_control_) return !holds_without_faults(candidate);
   const auto system = [](const Draft& draft) { return flow_yaml(draft.root.find("system")->value); };
   Draft control = candidate;
   const auto is_no_start = [](const YamlNode& fault) { return verb_of(fault)->name != kStartVerb; };
-  return system(candidate) != system(best_) && std::erase_if(control.faults, is_no_start) > 0 && fails(control);
+  const bool is_suspect = system(candidate) != system(best_) || failure_.kind == Failure::Kind::outage;
+  return is_suspect && std::erase_if(control.faults, is_no_start) > 0 && fails(control);
 }
 
 bool Trials::adopt(const std::vector<Draft>& candidates) {

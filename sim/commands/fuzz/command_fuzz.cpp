@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdio>
 #include <limits>
+#include <map>
 #include <utility>
 
 #include <fmt/format.h>
@@ -82,10 +83,7 @@ class FuzzCommand {
   ExitCode run() {
     if (const auto checked = output_.check_destinations(); !checked) return refuse("fuzz", checked.error());
     const auto search = fuzz::Search::open(input_.text, input_.load, search_options());
-    if (!search) {
-      if (!output::is_interrupted()) complain_text(search.error());
-      return output::is_interrupted() ? ExitCode::held : ExitCode::bad_input;
-    }
+    if (!search) return output::is_interrupted() ? output_.conclude({}) : refuse_text(search.error());
     const fuzz::PartFiles files(
         *search, output::digest_of(experiment::program_identity() + input_.digest + search_arguments(options_)));
     if (const auto part = experiment::read_part(options_.part)) return run_part(*search, files, *part);
@@ -207,20 +205,26 @@ ExitCode shrink_variants(ShrinkOptions options, const FuzzInput& input) {
     return !output::is_interrupted();
   };
   fuzz::Report report;
+  std::map<std::string, Finding> originals;
+  how.on_original = [&](const RunResult& result) {
+    report.variants.back().note_harms(result, true);
+    originals[result.variant] = {verdict_of(result), objection_of(result)};
+  };
   for (const Scenario& scenario : input.variants) {
     chosen = {};
+    fuzz::VariantReport& variant = report.variants.emplace_back(
+        fuzz::VariantReport{.variant = scenario.variant, .runs = 1, .listed = scenario.accepted});
     const auto shrunk = fuzz::shrink(input.text, {scenario.variant, input.load.overrides}, how);
     if (!shrunk && !output::is_interrupted()) {
       output.clear_progress();
       complain_text(shrunk.error());
       return ExitCode::bad_input;
     }
-    fuzz::VariantReport& variant = report.variants.emplace_back(fuzz::VariantReport{scenario.variant, 1});
     if (shrunk && shrunk->has_value())
       output.save(variant, variant.failures.emplace_back(fuzz::FailureGroup{chosen, 1, options.seed, {}, *shrunk}));
     if (output::is_interrupted()) break;
   }
-  return output.conclude(report);
+  return output.conclude(report, std::move(originals));
 }
 
 // After Ctrl-C a finding still decides the exit code. Without one, the command ends by the signal.

@@ -37,11 +37,12 @@ struct FuzzOptions : FailureOptions {
 [[gnu::weak]] ExitCode fuzz_scenario(const FuzzOptions& options);
 
 inline constexpr const char* kFuzzExamples = R"(Examples:
-  orrery fuzz cqrs/write-and-publish --drop-faults --runs 25   finds the dual write without a scripted crash
+  orrery fuzz my-design.yaml --drop-faults --first
   orrery fuzz my-design.yaml --for 10min --junit fuzz.xml
   orrery fuzz my-design.yaml --kinds crash,partition --runs 5000 --launcher slurm
 
 Faults come at random times and after events. Some last just less or more than a timeout or lease of the system.
+A run fails by a violation or damage that the scenario does not accept, or if the system does not recover.
 Expectations on metrics, events and states are ignored without --expectations.
 
 Exit codes: 0 no failure, 1 a failure, 2 bad input, 3 Orrery crashed, 4 no evidence, as when no invariant was exercised.)";

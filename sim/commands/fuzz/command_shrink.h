@@ -18,7 +18,7 @@ inline constexpr const char* kShrinkExamples = R"(Examples:
   orrery run my-design.yaml --seeds 1..300            tells which seeds fail
   orrery shrink my-design.yaml --seed 17
 
-Exit codes: 0 the run does not fail, 1 it fails and was shrunk, 2 bad input, 3 Orrery crashed.)";
+Exit codes: 0 the run passes, 1 it fails, 2 bad input, 3 Orrery crashed, 4 it is undecided.)";
 
 inline Command declare_shrink(ShrinkOptions& options) {
   Command command{.name = "shrink",

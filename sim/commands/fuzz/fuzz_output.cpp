@@ -70,9 +70,10 @@ void FuzzOutput::save(const fuzz::VariantReport& variant, const fuzz::FailureGro
   });
 }
 
-ExitCode FuzzOutput::conclude(const fuzz::Report& report) {
+ExitCode FuzzOutput::conclude(const fuzz::Report& report, std::map<std::string, Finding> originals) {
   line_.clear();
   fuzz::ReportContext context{text_.name, options_.seed, command_ == "fuzz", output::is_interrupted()};
+  context.originals = std::move(originals);
   context.file_of = [&](const fuzz::VariantReport& variant, const fuzz::FailureGroup& group) -> fuzz::ExampleFile {
     const auto saved = saved_.find(name_of(variant, group));
     if (!group.example || saved == saved_.end() || !saved->second) return {};
@@ -85,12 +86,10 @@ ExitCode FuzzOutput::conclude(const fuzz::Report& report) {
   else
     print(fuzz::report_text(report, context, options_.quiet, page(), Paint(wants_color(options_.color))));
 
-  ExitCode code = ExitCode::held;
-  for (const fuzz::VariantReport& variant : report.variants) {
-    if (context.is_search && !variant.why_no_evidence().empty()) code = worse(code, ExitCode::undecided);
+  ExitCode code = exit_code(fuzz::search_verdict(report, context));
+  for (const fuzz::VariantReport& variant : report.variants)
     for (const fuzz::FailureGroup& group : variant.failures)
-      code = worse(code, group.failure.kind == fuzz::Failure::Kind::crash ? ExitCode::bug : ExitCode::failed);
-  }
+      if (group.failure.kind == fuzz::Failure::Kind::crash) code = ExitCode::bug;
   for (const auto& [name, saved] : saved_)
     if (!saved) code = worse(code, refuse(command_, saved.error()));
   if (junit_) {

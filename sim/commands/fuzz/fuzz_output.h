@@ -31,7 +31,8 @@ class FuzzOutput {
   void clear_progress() { line_.clear(); }
   // Writes the group's example, if it has one.
   void save(const fuzz::VariantReport& variant, const fuzz::FailureGroup& group);
-  ExitCode conclude(const fuzz::Report& report);
+  // `originals` is as in ReportContext.
+  ExitCode conclude(const fuzz::Report& report, std::map<std::string, Finding> originals = {});
 
  private:
   std::string name_of(const fuzz::VariantReport& variant, const fuzz::FailureGroup& group) const;
