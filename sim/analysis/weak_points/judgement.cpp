@@ -175,6 +175,10 @@ Effect effect_between(const Observation& baseline, const Observation& run, const
                             may_be_chance(cost, effect, finding, timing)});
   }
   add_recovery(effect, baseline, run, timing);
+  if (effect.has(Cost::damaged)) {
+    effect.damage = run.damage;
+    effect.unaccepted_damage = run.unaccepted_damage();
+  }
   return effect;
 }
 
@@ -188,7 +192,8 @@ Light Effect::light() const {
 
 std::tuple<int, std::size_t, double> Effect::severity() const {
   if (is_harmless()) return {0, kCosts.size(), 0};
-  return {-static_cast<int>(light()), static_cast<std::size_t>(costs[0].cost), -outcome.level(costs[0].cost)};
+  const int gravity = std::ranges::count(damage, SevereHarm::violations, &HarmName::harm) > 0 ? 1 : 0;
+  return {-static_cast<int>(light()) - gravity, static_cast<std::size_t>(costs[0].cost), -outcome.level(costs[0].cost)};
 }
 
 void add_needs(Effect& effect, const Probe& probe, const SystemGraph& system) {
@@ -244,7 +249,8 @@ std::vector<HarmedOperation> operations_behind(const Cell& cell, Surprise surpri
 }
 
 Surprise surprise_of(const Cell& cell, bool had_time_to_recover) {
-  if (cell.effect.has(Cost::damaged)) return Surprise::damage;
+  // Damage that the scenario accepts must not hide another surprise.
+  if (!cell.effect.unaccepted_damage.empty()) return Surprise::damage;
   if (!cell.effect.recovery && had_time_to_recover) return Surprise::no_recovery;
   for (const Surprise surprise : {Surprise::unrelated_fails, Surprise::optional_fails, Surprise::overload,
                                   Surprise::redundancy_fails, Surprise::unrelated_waits})
@@ -253,7 +259,8 @@ Surprise surprise_of(const Cell& cell, bool had_time_to_recover) {
   const bool is_overloaded = cell.effect.has(Cost::failed) || cell.effect.has(Cost::job_runs)
                                  ? adds_load(cell.stress)
                                  : cell.stress == Stress::surge && cell.effect.has(Cost::behind);
-  return is_overloaded ? Surprise::overload : Surprise::none;
+  if (is_overloaded) return Surprise::overload;
+  return cell.effect.has(Cost::damaged) ? Surprise::damage : Surprise::none;
 }
 
 }  // namespace orrery::weak_points

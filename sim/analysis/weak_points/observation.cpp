@@ -5,7 +5,9 @@
 #include <nlohmann/json.hpp>
 
 #include "core/check.h"
+#include "run/checks.h"
 #include "run/run.h"
+#include "scenario/checks/group_checks.h"
 #include "services/protocol/service_call.h"
 
 namespace orrery::weak_points {
@@ -119,11 +121,23 @@ tl::expected<ObservedRun, std::string> observed_run(const Scenario& scenario, st
   return tallies.observed(*std::move(result));
 }
 
+std::vector<HarmName> Observation::unaccepted_damage() const {
+  std::vector<HarmName> names = unaccepted;
+  std::erase_if(names, [](const HarmName& one) { return !is_damage(one.harm); });
+  return names;
+}
+
 Observation observation_of(const Scenario& scenario, ObservedRun observed) {
   RunResult& run = observed.run;
   const RunOutcome outcome = run_outcome(scenario, run);
-  return {outcome,     std::move(run.findings), std::move(observed.tallies), run.end.since_start(),
-          run.records, run.fingerprint,         std::move(observed.calls)};
+  std::vector<HarmName> damage;
+  for (const InvariantFinding& invariant : run.invariants)
+    if (invariant.breach_count > 0 && invariant.name != kNoDamage)
+      damage.push_back({SevereHarm::violations, invariant.name});
+  for (const RunHarm& harm : run.harms)
+    if (is_damage(harm.name.harm)) damage.push_back(harm.name);
+  return {outcome,         std::move(run.findings),   std::move(observed.tallies), run.end.since_start(), run.records,
+          run.fingerprint, std::move(observed.calls), std::move(damage),           unaccepted_harms(run)};
 }
 
 }  // namespace orrery::weak_points

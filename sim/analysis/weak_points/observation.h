@@ -37,7 +37,11 @@ struct Observation {
   Duration length;
   std::uint64_t records = 0;
   std::string fingerprint;
-  std::vector<std::int64_t> calls = {};  // that each node received during the fault
+  std::vector<std::int64_t> calls = {};   // that each node received during the fault
+  std::vector<HarmName> damage = {};      // as in Effect
+  std::vector<HarmName> unaccepted = {};  // outages too
+
+  std::vector<HarmName> unaccepted_damage() const;
 };
 
 // The body of a child process. A pilot run ends early, once it has seen enough requests. `before_fault` is

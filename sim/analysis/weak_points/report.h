@@ -44,7 +44,7 @@ enum class Need : std::uint8_t {
   required,
 };
 
-// Why the call graph does not imply a cell. A report tells them in this order.
+// Why the call graph does not imply a cell.
 enum class Surprise : std::uint8_t {
   unrelated_fails,
   damage,
@@ -84,13 +84,16 @@ struct Effect {
   std::optional<Duration> recovery = {};  // from the fault's end; nothing if the harm lasts until the run's end
   std::string why = {};                   // of the finding about the first cost
   std::string lasting_harm = {};          // the words of the finding that has not ended
+  // These are empty unless it has Cost::damaged.
+  std::vector<HarmName> damage = {};             // accepted or not; a violation may restate another one
+  std::vector<HarmName> unaccepted_damage = {};  // as unaccepted_harms()
 
   bool is_harmless() const { return costs.empty(); }
   bool has(Cost cost) const { return std::ranges::count(costs, cost, &Added::cost) > 0; }
   bool may_be_chance() const { return std::ranges::any_of(costs, &Added::may_be_chance); }
   // That of its worst cost. Failures count as a share of the requests during the fault.
   Light light() const;
-  // Sorts the more harmful effect first.
+  // Sorts the more harmful effect first: violated invariants, then other damage, then the rest by colour and cost.
   std::tuple<int, std::size_t, double> severity() const;
 };
 
@@ -110,6 +113,7 @@ struct Cell {
   std::string assumed = {};       // a sentence on the assumed values on its path; may be empty
   std::string aim = {};           // a sentence on the moment of an aimed fault; may be empty
   bool has_few_requests = false;  // too few met the fault to call it harmless
+  bool has_no_baseline = false;   // it is skipped, because the run without its fault gave no result
 
   bool has_result() const { return state == State::provisional || state == State::done; }
   bool is_undecided() const { return has_few_requests && effect.is_harmless(); }
@@ -140,6 +144,9 @@ struct Report {
   bool is_cut_short = false;
   explain::Assumptions assumed = {};      // those on the path of the worst result come first
   std::vector<AssumedLimit> limits = {};  // in the order of the file
+  std::vector<HarmName> accepted = {};    // the scenario's list
+  // As unaccepted_harms(), of the whole run without faults; nothing until that run has ended.
+  std::optional<std::vector<HarmName>> harms_without_faults = {};
 };
 
 }  // namespace orrery::weak_points

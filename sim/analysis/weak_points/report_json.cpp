@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "analysis/weak_points/gate.h"
 #include "analysis/weak_points/wording.h"
 
 namespace orrery::weak_points {
@@ -96,6 +97,7 @@ Json report_json(const Report& report) {
             {"planned", report.planned},    {"cut_short", report.is_cut_short},
             {"healthy", report.is_healthy}, {"summary", summary_of(report)},
             {"notes", report.notes},        {"legend", kLegend}};
+  if (report.is_healthy && !report.harms_without_faults) json["healthy"] = nullptr;
   json["answer"] = answer_of(report);
   json["assumed"] = explain::assumptions_json(report.assumed);
   for (const char* list : {"limits", "weak_points", "columns", "rows", "cells"}) json[list] = Json::array();
@@ -104,7 +106,11 @@ Json report_json(const Report& report) {
   for (const Stress stress : kGroupStresses) json["columns"].push_back(column_title(stress));
   for (const std::vector<std::size_t>& row : rows_of(report))
     json["rows"].push_back({{"title", row_title(report.cells[row.front()])}, {"cells", row}});
-  for (const Cell& cell : report.cells) json["cells"].push_back(cell_json(cell, report.is_healthy));
+  for (const Cell& cell : report.cells) {
+    Json& one = json["cells"].emplace_back(cell_json(cell, report.is_healthy));
+    one["name"] = name_of(cell).text();
+    one["accepted"] = is_accepted(cell, report);
+  }
   return json;
 }
 

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "analysis/weak_points/assumed.h"
+#include "analysis/weak_points/gate.h"
 #include "analysis/weak_points/judgement.h"
 #include "analysis/weak_points/wording.h"
 #include "run/child_process.h"
@@ -32,6 +33,9 @@ struct Setup {
   auto operator<=>(const Setup&) const = default;
 };
 
+// Whether a run has damage that is not accepted, and the amount of all its damage.
+using MomentDamage = std::pair<bool, double>;
+
 // The work on one cell.
 struct Inquiry {
   Probe probe;
@@ -41,7 +45,7 @@ struct Inquiry {
   int larger_samples = 0;
   std::optional<Observation> unconfirmed = {};  // while the cell runs at another seed
   std::vector<Moment> moments = {};             // until one of them is chosen
-  std::vector<double> damage = {};              // at each moment that has been tried
+  std::vector<MomentDamage> damage = {};        // at each moment that has been tried
 };
 
 struct Trial {
@@ -70,6 +74,7 @@ class Search {
         scenario_(scenario),
         request_(request),
         report_{scenario.name, scenario.variant, request.seed.value_or(scenario.seed)} {
+    report_.accepted = scenario.accepted;
     for (Probe& probe : probes) {
       report_.cells.push_back(probe.cell);
       inquiries_.push_back({std::move(probe)});
@@ -89,9 +94,9 @@ class Search {
     } else {
       error_ = pilot.error();
     }
-    if (!error_ && !is_cancelled() && report_.is_healthy) run_whole_length();
+    if (!error_ && !is_cancelled()) run_whole_length();
     if (error_ && !is_cancelled()) return tl::unexpected(*error_);
-    report_.is_cut_short = std::ranges::any_of(report_.cells, is_open);
+    report_.is_cut_short = is_cancelled() || std::ranges::any_of(report_.cells, is_open);
     add_assumptions(report_, scenario_);
     if (usual && !report_.is_cut_short && !report_.limits.empty()) run_limits(*usual);
     return report_;
@@ -276,8 +281,8 @@ class Search {
   }
 
   // The cell keeps the first of the moments with the most damage.
-  void take_damage(std::size_t position, double damage) {
-    std::vector<double>& all = inquiries_[position].damage;
+  void take_damage(std::size_t position, MomentDamage damage) {
+    std::vector<MomentDamage>& all = inquiries_[position].damage;
     all.push_back(damage);
     if (all.size() == inquiries_[position].moments.size())
       choose_moment(position, static_cast<std::size_t>(std::ranges::max_element(all) - all.begin()));
@@ -288,7 +293,10 @@ class Search {
     const Trial whole{{{{}, scenario_.run_for, {}}, report_.seed}, {}};
     const auto take_whole = [&](std::size_t, Result result) {
       ++report_.runs;
-      if (result) note_trouble(observation_of(scenario_, *std::move(result)));
+      if (!result) return true;
+      const Observation calm = observation_of(scenario_, *std::move(result));
+      report_.harms_without_faults = calm.unaccepted;
+      if (report_.is_healthy) note_trouble(calm);
       return true;
     };
     launch_all_as<ObservedRun>(1, [&](std::size_t) { return body_of(whole); }, take_whole,
@@ -336,8 +344,10 @@ class Search {
     } else if (!trial.cell) {
       if (result) take_baseline(trial.setup, observation_of(scenario_, *std::move(result)));
     } else if (trial.moment) {
-      take_damage(*trial.cell, result ? run_outcome(scenario_, result->run)[Cost::damaged] : 0);
+      const Observation run = result ? observation_of(scenario_, *std::move(result)) : Observation();
+      take_damage(*trial.cell, {!run.unaccepted_damage().empty(), run.outcome[Cost::damaged]});
     } else if (!result || !baselines_.contains(trial.setup)) {
+      report_.cells[*trial.cell].has_no_baseline = result.has_value();
       take_refusal(*trial.cell, result ? "the run without the fault gave no result" : result.error().text);
     } else if (trial.setup.timing.drain > Duration()) {
       take_drain(*trial.cell, observation_of(scenario_, *std::move(result)));
@@ -420,7 +430,10 @@ class Search {
     const Inquiry& inquiry = inquiries_[position];
     cell.state = Cell::State::done;
     const Effect later = effect_between(baselines_.at(inquiry.next), run, inquiry.next.timing);
-    if (cell.effect.has(Cost::damaged) || !later.has(Cost::damaged)) return;
+    const auto gravity = [](const Effect& one) {
+      return std::pair(one.has(Cost::damaged), !one.unaccepted_damage.empty());
+    };
+    if (gravity(later) <= gravity(cell.effect)) return;
     const std::string lasting_harm = cell.effect.lasting_harm;
     show(position, run);
     cell.effect.recovery.reset();
@@ -475,7 +488,10 @@ tl::expected<Report, RunError> find_weak_points(const ScenarioText& text, const 
   const ParsedScenario parsed(text);
   const auto scenario = parsed.load(request.load);
   if (!scenario) return tl::unexpected(RunError{RunError::Kind::input, scenario.error().str()});
-  return Search(parsed, *scenario, request, probes_of(*scenario)).run();
+  std::vector<Probe> probes = probes_of(*scenario);
+  if (std::string error = acceptance_error(text, *scenario, probes); !error.empty())
+    return tl::unexpected(RunError{RunError::Kind::input, std::move(error)});
+  return Search(parsed, *scenario, request, std::move(probes)).run();
 }
 
 }  // namespace orrery::weak_points

@@ -1,16 +1,18 @@
 #include "analysis/weak_points/wording.h"
 
 #include <algorithm>
-#include <set>
+#include <map>
 #include <tuple>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/weak_points/gate.h"
 #include "analysis/weak_points/judgement.h"
 #include "findings/text.h"
 #include "input/input_report.h"
 #include "kit/captions.h"
+#include "text/percent.h"
 
 namespace orrery::weak_points {
 
@@ -23,9 +25,7 @@ std::string span_text(Duration time) {
   return short_figure(MetricUnit::duration, static_cast<double>(time.nanoseconds()));
 }
 
-std::string share_text(double share) {
-  return share < 0.01 ? "<1%" : fmt::format("{:.0f}%", share < 1 ? std::min(99.0, 100 * share) : 100);
-}
+std::string share_text(double share) { return share < 0.01 ? "<1%" : rounded_percent(std::min(share, 1.0)); }
 
 std::string brief_list(const std::vector<std::string>& names, std::string_view others) {
   if (names.size() == 1) return names.front();
@@ -148,9 +148,15 @@ std::string other_costs_text(const Effect& effect, std::optional<Cost> told) {
 
 // The plainer fault comes first: one that needs no aim, and a hang before the crash of a single instance.
 auto rank_of(const Cell& cell) {
-  return std::tuple(cell.surprise, cell.stress >= Stress::failing,
-                    cell.stress == Stress::crashed && cell.instances == 1,
+  return std::tuple(cell.stress >= Stress::failing, cell.stress == Stress::crashed && cell.instances == 1,
                     cell.surprise == Surprise::damage && cell.stress != Stress::crashed);
+}
+
+// At least half as bad.
+bool is_comparable(const Cell& cell, const Cell& worst) {
+  const auto [gravity, cost, level] = cell.effect.severity();
+  const auto [worst_gravity, worst_cost, worst_level] = worst.effect.severity();
+  return gravity == worst_gravity && cost == worst_cost && 2 * level <= worst_level;
 }
 
 bool survives_outage(const Report& report, const Cell& cell) {
@@ -254,27 +260,39 @@ std::string aim_text(const trials::Moment& moment, std::size_t tried) {
                      tried > 1 ? fmt::format(" Of the {} moments that were tried, none did more damage.", tried) : "");
 }
 
-std::vector<Headline> headlines_of(const Report& report) {
+std::vector<const Cell*> worst_first(const Report& report) {
   std::vector<const Cell*> cells;
-  for (const Cell& cell : report.cells)
-    if (cell.surprise != Surprise::none) cells.push_back(&cell);
-  std::ranges::stable_sort(cells, [](const Cell* one, const Cell* other) {
-    return rank_of(*one) != rank_of(*other) ? rank_of(*one) < rank_of(*other)
-                                            : one->effect.severity() < other->effect.severity();
-  });
-  std::set<std::pair<std::string, Surprise>> told;
-  std::set<Surprise> kinds;
-  std::vector<Headline> first, others;
-  for (const Cell* cell : cells) {
-    if (!told.emplace(cell->stress >= Stress::failing ? cell->target : row_title(*cell), cell->surprise).second)
-      continue;
-    Headline headline{static_cast<std::size_t>(cell - report.cells.data()), sentence_of(*cell)};
+  cells.reserve(report.cells.size());
+  for (const Cell& cell : report.cells) cells.push_back(&cell);
+  std::ranges::stable_sort(cells, {}, [](const Cell* cell) { return cell->effect.severity(); });
+  return cells;
+}
+
+std::vector<Headline> headlines_of(const Report& report) {
+  std::vector<std::vector<const Cell*>> alike;
+  std::map<std::tuple<std::string, Surprise, std::string, bool>, std::size_t> positions;
+  for (const Cell* cell : worst_first(report)) {
+    if (cell->surprise == Surprise::none) continue;
+    const auto [known, is_new] =
+        positions.try_emplace({cell->stress >= Stress::failing ? cell->target : row_title(*cell), cell->surprise,
+                               accept_line(cell->effect.damage), is_accepted(*cell, report)},
+                              alike.size());
+    if (is_new) alike.emplace_back();
+    if (std::vector<const Cell*>& cells = alike[known->second]; is_new || is_comparable(*cell, *cells.front()))
+      cells.push_back(cell);
+  }
+  std::vector<Headline> headlines;
+  for (const std::vector<const Cell*>& cells : alike) {
+    const Cell* cell = std::ranges::min(cells, {}, [](const Cell* one) { return rank_of(*one); });
+    Headline& headline =
+        headlines.emplace_back(Headline{static_cast<std::size_t>(cell - report.cells.data()), sentence_of(*cell)});
     if (cell->effect.has(Cost::failed) && survives_outage(report, *cell))
       headline.text += fmt::format(" With {} down, nothing failed.", cell->target);
-    (kinds.insert(cell->surprise).second ? first : others).push_back(std::move(headline));
+    if (is_accepted(*cell, report)) headline.text += " The scenario accepts this.";
   }
-  first.insert(first.end(), others.begin(), others.end());
-  return first;
+  std::ranges::stable_sort(headlines, {},
+                           [&](const Headline& one) { return report.cells[one.cell].effect.severity(); });
+  return headlines;
 }
 
 std::string summary_of(const Report& report) {
@@ -293,6 +311,9 @@ std::string summary_of(const Report& report) {
 }
 
 std::string answer_of(const Report& report) {
+  if (report.is_cut_short) return "The search was interrupted, so it may have missed weak points.";
+  if (std::ranges::any_of(report.cells, [](const Cell& cell) { return cell.state < Cell::State::done; }))
+    return "Some faults have not been judged yet.";
   std::vector<std::string> deciding, sentences;
   for (const AssumedLimit& limit : report.limits)
     if (!limit.changes.empty()) deciding.push_back(limit_name(limit));

@@ -26,13 +26,15 @@ struct Headline {
   std::size_t cell = 0;
   std::string text;
 };
-// One for each surprise of each row; an aimed fault counts towards the row of its group. The worst of each
-// kind come first, so that the first few differ.
+// All cells, by Effect::severity.
+std::vector<const Cell*> worst_first(const Report& report);
+// One for each surprise and each sort of damage of each row, the worst harm first. An aimed fault counts towards the
+// row of its group.
 std::vector<Headline> headlines_of(const Report& report);
 std::string summary_of(const Report& report);
 
 // Says that there is no weak point, unless there is one, and which assumed limits would change the answer. It is empty
-// for a report with weak points and without assumed limits.
+// for a complete report with weak points and without assumed limits.
 std::string answer_of(const Report& report);
 std::string title_of(const AssumedLimit& limit, const LimitChange& change);  // "ads hung, if web.workers is 16"
 std::string sentence_of(const AssumedLimit& limit, const LimitChange& change);

@@ -6,11 +6,13 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include "analysis/weak_points/gate.h"
 #include "analysis/weak_points/report_json.h"
 #include "analysis/weak_points/search.h"
 #include "analysis/weak_points/wording.h"
 #include "commands/common/loading.h"
 #include "commands/common/progress_line.h"
+#include "commands/gate/checks.h"
 #include "input/input_report.h"
 #include "kit/program_binding.h"
 #include "output/interrupt.h"
@@ -22,6 +24,16 @@
 namespace orrery::cli {
 
 namespace {
+
+std::string explain_line(const weak_points::Cell& cell, const weak_points::Report& report,
+                         const WeakPointsOptions& options) {
+  std::string text = "orrery explain " + shell_word(options.scenario);
+  if (!options.as.empty()) text += " --as " + shell_word(options.as);
+  if (options.seed) text += fmt::format(" --seed {}", report.seed);
+  if (!report.variant.empty()) text += " --variant " + shell_word(report.variant);
+  for (const std::string& change : options.set) text += " --set " + shell_word(change);
+  return text + binding_options() + " " + trials::option_of(cell.overrides);
+}
 
 class WeakPointsText {
  public:
@@ -42,6 +54,19 @@ class WeakPointsText {
     return top + matrix(rows) + bottom + line(omitted(rows));
   }
 
+  std::string gate_text(const weak_points::Gate& gate) const {
+    std::string text = "\n";
+    for (const weak_points::GateItem& item : gate.items)
+      if (!item.needs.empty())
+        text += line(item.cell == nullptr
+                         ? item.text
+                         : fmt::format("Not accepted: {} ({})", item.name, label_of(*item.cell, report_.is_healthy)));
+    // The line is never wrapped, so that it can be copied.
+    if (!gate.accept_line.empty())
+      text += fmt::format("To tolerate this, put this line in the scenario:\n  {}\n\n", gate.accept_line);
+    return text + fmt::format("Verdict  {}\n", paint_.verdict(gate.verdict, gate.summary));
+  }
+
  private:
   using Row = std::vector<std::size_t>;
   static constexpr std::ptrdiff_t kLinesMax = 30, kRowsMin = 4;
@@ -53,18 +78,21 @@ class WeakPointsText {
 
   // It is never broken across lines, so that it can be copied.
   std::string command(const weak_points::Cell& cell) const {
-    std::string text = "orrery explain " + shell_word(options_.scenario);
-    if (!options_.as.empty()) text += " --as " + shell_word(options_.as);
-    if (options_.seed) text += fmt::format(" --seed {}", report_.seed);
-    if (!report_.variant.empty()) text += " --variant " + shell_word(report_.variant);
-    for (const std::string& change : options_.set) text += " --set " + shell_word(change);
-    return fmt::format("  {}\n", paint_.faint(text + binding_options() + " " + trials::option_of(cell.overrides)));
+    return fmt::format("  {}\n", paint_.faint(explain_line(cell, report_, options_)));
+  }
+
+  // Damage comes first, and is never left out.
+  std::size_t headlines_shown() const {
+    const std::vector<weak_points::Headline> all = headlines_of(report_);
+    const auto damaging = static_cast<std::size_t>(std::ranges::count_if(
+        all, [&](const weak_points::Headline& one) { return report_.cells[one.cell].effect.has(Cost::damaged); }));
+    return options_.all ? all.size() : std::min(all.size(), std::max(damaging, kHeadlinesMax));
   }
 
   std::string headlines() const {
     std::vector<weak_points::Headline> all = headlines_of(report_);
     if (all.empty()) return {};
-    if (!options_.all) all.resize(std::min(all.size(), kHeadlinesMax));
+    all.resize(headlines_shown());
     std::string text;
     for (const auto& [cell, sentence] : all) text += headline(sentence, report_.cells[cell]);
     return text + "\n";
@@ -100,9 +128,10 @@ class WeakPointsText {
   std::vector<Row> worst_rows(std::size_t count) const {
     std::vector<Row> rows = rows_of(report_);
     std::ranges::stable_sort(rows, {}, [&](const Row& row) {
-      std::pair worst(weak_points::Surprise::none, weak_points::Effect().severity());
+      std::pair worst(true, weak_points::Effect().severity());
       for (const std::size_t i : row)
-        worst = std::min(worst, {report_.cells[i].surprise, report_.cells[i].effect.severity()});
+        worst = std::min(
+            worst, {report_.cells[i].surprise == weak_points::Surprise::none, report_.cells[i].effect.severity()});
       return std::pair(report_.cells[row.front()].stress != weak_points::Stress::surge, worst);
     });
     rows.resize(std::min(rows.size(), count));
@@ -147,7 +176,7 @@ class WeakPointsText {
     const auto more = [](std::size_t all, std::size_t shown, std::string_view noun) {
       return all > shown ? counted_noun(all - shown, noun) + ", " : "";
     };
-    const std::string hidden = more(headlines_of(report_).size(), kHeadlinesMax, "more weak point") +
+    const std::string hidden = more(headlines_of(report_).size(), headlines_shown(), "more weak point") +
                                more(limit_changes().size(), limit_changes_shown(), "more changed result") +
                                more(rows_of(report_).size(), rows_shown, "more row");
     return fmt::format("--all adds {}{}each fault's operations, recovery and command.", hidden,
@@ -159,14 +188,47 @@ class WeakPointsText {
   Paint paint_;
 };
 
-}  // namespace
+CheckSuite suite_of(const weak_points::Gate& gate, const weak_points::Report& report,
+                    const WeakPointsOptions& options) {
+  CheckSuite suite{report.variant.empty() ? report.scenario : report.scenario + " " + report.variant};
+  for (const weak_points::GateItem& item : gate.items) {
+    GateCheck& check = suite.checks.emplace_back(
+        GateCheck{item.name, exit_code(item.verdict), item.text, item.verdict == Verdict::unchecked});
+    if (item.needs.empty()) continue;
+    check.message += "\nto tolerate it: " + gate.accept_line;
+    if (item.cell != nullptr) check.replay = explain_line(*item.cell, report, options);
+  }
+  return suite;
+}
 
-ExitCode weak_points_command(const WeakPointsOptions& options) {
+ExitCode print_gate(const weak_points::Report& report, const WeakPointsOptions& options) {
+  const weak_points::Gate gate = gate_of(report);
+  if (options.json) {
+    nlohmann::ordered_json json = weak_points::report_json(report);
+    json["verdict"] = verdict_text(gate.verdict);
+    if (!gate.accept_line.empty()) json["accept_line"] = gate.accept_line;
+    print(dump_json(json) + "\n");
+  } else {
+    const WeakPointsText text(report, options);
+    print(text.str() + text.gate_text(gate));
+  }
+  const ExitCode written = write_junit("weak-points", options.junit, {suite_of(gate, report, options)});
+  // A signal can also come after the search, and the JUnit report then has an error.
+  return worse(worse(exit_code(gate.verdict), written),
+               output::is_interrupted() ? ExitCode::undecided : ExitCode::held);
+}
+
+// Signals are deferred only once the scenario is read, which may wait for standard input.
+tl::expected<weak_points::Report, RunError> search_weak_points(const WeakPointsOptions& options,
+                                                               std::optional<output::DeferredSignals>& deferred) {
+  const auto bad_input = [](const std::string& error) {
+    return tl::unexpected(RunError{RunError::Kind::input, error});
+  };
   const auto text = read_text(options.scenario, options.as);
-  if (!text) return refuse_text(text.error());
+  if (!text) return bad_input(text.error());
   const auto variants = load_each(*text, options.variant, options.set);
-  if (!variants) return refuse_text(variants.error());
-  if (const std::string error = binding_error(*variants); !error.empty()) return refuse_text(error);
+  if (!variants) return bad_input(variants.error());
+  if (const std::string error = binding_error(*variants); !error.empty()) return bad_input(error);
   if (!options.progress) complain_text(variants->front().warnings.str());
 
   ProgressLine progress(options.progress);
@@ -185,14 +247,25 @@ ExitCode weak_points_command(const WeakPointsOptions& options) {
           {{"runs", so_far.runs}, {"planned", so_far.planned}, {"report", weak_points::report_json(so_far)}});
     });
   };
-  const output::DeferredSignals deferred;
-  const auto report = find_weak_points(*text, request);
+  deferred.emplace();
+  auto report = find_weak_points(*text, request);
   progress.clear();
+  return report;
+}
+
+}  // namespace
+
+ExitCode weak_points_command(const WeakPointsOptions& options) {
+  std::optional<output::DeferredSignals> deferred;
+  const auto report = search_weak_points(options, deferred);
   if (!report) {
     const RunError& error = report.error();
     error.kind == RunError::Kind::input ? complain_text(error.text) : complain(error.text, "weak-points");
-    return error.kind == RunError::Kind::died ? ExitCode::bug : ExitCode::bad_input;
+    const ExitCode code = error.kind == RunError::Kind::died ? ExitCode::bug : ExitCode::bad_input;
+    return worse(code, write_junit("weak-points", options.junit,
+                                   {{options.scenario, {{"the search completes", code, error.text}}}}));
   }
+  if (options.is_gate()) return print_gate(*report, options);
   print(options.json ? dump_json(weak_points::report_json(*report)) + "\n" : WeakPointsText(*report, options).str());
   std::fflush(stdout);
   output::raise_deferred_signal();
