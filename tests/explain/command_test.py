@@ -183,9 +183,20 @@ class Explain(ProgramTest):
             self.assertEqual(one, four)
             self.assertLessEqual(one["runs"], limit)
             self.assertIn("cut short", one["summary"])
-            self.assertEqual("no cause found" in one["findings"][0]["lines"][0]["text"], limit == 1)
+            self.assertEqual("no cause was tested" in one["findings"][0]["lines"][0]["text"], limit == 1)
 
     @suite.slow
+    def test_a_search_says_what_it_has_not_tried(self):
+        notes = [line["text"] for line in lines(self.explain(SHOP, "--runs=1")["findings"][0], "note")]
+        self.assertIn("the search ended before it tried any remedy", notes)
+        self.assertNotIn("found", str(notes))
+        variants = "variants: [{ id: sound }, { id: broken, set: { system.api.error_rate: 50% } }]\n"
+        self.assertIn("cannot say whether anything goes wrong", self.explain(SYSTEM + variants, "--runs=1")["summary"])
+
+    def test_an_untested_fault_is_no_all_clear(self):
+        summary = self.explain(with_faults("{ id: late, at: 9s, crash: api-1 }"))["summary"]
+        self.assertRegex(summary, "does not pass: the fault 'late': it did not strike")
+
     def test_a_setting_without_effect_is_neither_blamed_nor_tried(self):
         for options in ([], ["--set", "system.shop.acks=leader"]):
             run = self.json("run", self.write("broker.yaml", BROKER), *options)["runs"][0]

@@ -30,16 +30,16 @@ def with_errors(rate: str) -> str:
 
 
 class Drafts(ProgramTest):
-    def text(self, command: str, scenario: str, *options: str) -> str:
-        return " ".join(self.orrery(command, self.write("d.yaml", scenario), *options).stdout.split())
+    def text(self, command: str, scenario: str, *options: str, code: int = 0) -> str:
+        return " ".join(self.orrery(command, self.write("d.yaml", scenario), *options, codes=(code,)).stdout.split())
 
     @suite.slow
     def test_the_verdict_counts_unanswered_requests(self) -> None:
         for options in [], ["--quiet"], ["--metrics"], ["--seeds", "1..2"]:
-            self.assertRegex(self.text("run", DRAFT + hang("4s..20s"), *options),
+            self.assertRegex(self.text("run", DRAFT + hang("4s..20s"), *options, code=1),
                              r"(11|23)\d requests stayed unanswered.* 100.00% \(users\) among the rest")
             self.assertNotIn("unanswered", self.text("run", DRAFT, *options))
-        self.assertIn("stayed unanswered", self.text("run", DRAFT + hang("0s..20s")))
+        self.assertIn("stayed unanswered", self.text("run", DRAFT + hang("0s..20s"), code=1))
 
     def test_usual_retries_do_not_hide_a_slowdown(self) -> None:
         cells = self.json("weak-points", self.write("d.yaml", RETRYING))["cells"]
@@ -48,7 +48,7 @@ class Drafts(ProgramTest):
 
     def test_usual_retries_and_errors_do_not_hide_a_hang(self) -> None:
         self.assertIn("waited up to", self.text("run", RETRYING + hang("500ms..9900ms")))
-        self.assertIn("waited up to", self.text("run", with_errors("100%") + hang("2s..5s")))
+        self.assertIn("waited up to", self.text("run", with_errors("100%") + hang("2s..5s"), code=1))
 
     def test_a_hang_that_ends_just_before_the_run_is_over(self) -> None:
         for period, is_ongoing in ("2s..9900ms", False), ("2s..20s", True):
@@ -77,7 +77,7 @@ class Drafts(ProgramTest):
         self.assertNotIn("Fallback", text)
 
     def test_errors_of_a_handler_are_a_cause_and_a_retry_names_what_it_repeats(self) -> None:
-        self.assertIn("pay is set to fail some requests.", self.text("run", with_errors("20%")))
+        self.assertIn("pay is set to fail some requests.", self.text("run", with_errors("20%"), code=1))
         text = self.text("explain", with_errors("20%"))
         self.assertIn("the error_rate of the handlers of pay. Without it: none failed", text)
         self.assertRegex(text, "assumes that (Pay.Charge|Order) can safely be repeated")

@@ -375,7 +375,7 @@ expect: [{ metric: success_rate, of: user, at_least: 99% }]""")
     def test_the_closing_headline_and_its_figure_cover_all_incidents(self):
         findings = self.findings("{ at: 2s, crash: db, for: 4s }, { at: 12s, crash: db, for: 1s }")
         first, failed = findings[0], sum(one["amount"] for one in findings if one["kind"] == "failed_requests")
-        self.orrery("run", "scenario.yaml", "--trace", "run.orrery")
+        self.orrery("run", "scenario.yaml", "--trace", "run.orrery", codes=(1,))
         self.orrery("export", "run.orrery", "--to", "svg", "-o", "end.svg")
         description = re.search("<desc>(.*)</desc>", (self.folder / "end.svg").read_text())[1]
         self.assertIn(f"{first['text']} {first['why']} In all, {failed:.0f} requests from user failed.", description)

@@ -57,7 +57,8 @@ class CauseSearch {
 
   void run() {
     if (reruns_.result({without(all_)}) == nullptr)
-      return inquiry_.lines.push_back({Line::Type::note, "no cause found: no run without the faults was completed"});
+      return inquiry_.lines.push_back(
+          {Line::Type::note, "no cause was tested: no run without the faults was completed"});
     if (!is_measured(inquiry_, *reruns_.result({without(all_)})))
       return inquiry_.lines.push_back(
           {Line::Type::note, "no cause found: the run without the faults cannot measure it"});

@@ -11,6 +11,7 @@
 #include "findings/paths.h"
 #include "findings/text.h"
 #include "patterns/registry.h"
+#include "run/checks.h"
 #include "run/fault_names.h"
 #include "run/goals.h"
 
@@ -122,18 +123,26 @@ void note_applied_writes(std::vector<Inquiry>& inquiries, const Reruns& reruns) 
   }
 }
 
-std::string closing_text(const Report& report, const Request& request, bool is_undecided, bool has_minor) {
-  std::string text = fmt::format("{} run{}.", report.runs, report.runs == 1 ? "" : "s");
-  if (report.findings.empty())
-    text = fmt::format("Nothing {}went wrong at seed {}{}, in {}", has_minor ? "major " : "", report.seed,
-                       is_undecided ? " as far as the checks could decide" : "", text);
-  if (request.is_cancelled != nullptr && request.is_cancelled())
-    text += " The search was interrupted, so it may have missed causes and remedies.";
-  else if (report.is_cut_short)
-    text += fmt::format(" The search was cut short (the limit is {}{}), so it may have missed causes and remedies.",
-                        request.runs_max,
+// `is_examined`: each variant's own run has ended. `objection` is that to the first of them that does not pass.
+std::string closing_text(const Report& report, const Request& request, bool is_examined, const std::string& objection,
+                         bool has_minor) {
+  const std::string runs = fmt::format("{} run{}", report.runs, report.runs == 1 ? "" : "s");
+  const bool is_interrupted = request.is_cancelled != nullptr && request.is_cancelled();
+  const std::string stop =
+      is_interrupted
+          ? "The search was interrupted"
+          : fmt::format("The search was cut short (the limit is {}{})", request.runs_max,
                         report.runs < request.runs_max ? ", of which some are reserved for confirmations" : "");
-  return text;
+  if (report.findings.empty() && (is_interrupted || !is_examined))
+    return fmt::format("{} after {}, so it cannot say whether anything goes wrong.", stop, runs);
+  const std::string text =
+      !report.findings.empty() ? runs + "."
+      : objection.empty()
+          ? fmt::format("Nothing {}went wrong at seed {}, in {}.", has_minor ? "major " : "", report.seed, runs)
+          : fmt::format("There is no finding to explain at seed {}, in {}, but the run does not pass: {}.", report.seed,
+                        runs, objection);
+  if (!is_interrupted && !report.is_cut_short) return text;
+  return fmt::format("{} {}, so it may have missed causes and remedies.", text, stop);
 }
 
 // A milder finding with the same causes as an earlier one follows from that one.
@@ -196,7 +205,8 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
   const auto variants = parsed.load_each(request.load);
   if (!variants) return tl::unexpected(RunError{RunError::Kind::input, variants.error().str()});
   Report report{text.name, request.load.variant, request.seed.value_or(variants->front().seed)};
-  bool is_undecided = false;
+  std::size_t examined = 0;
+  std::string objection;
   std::vector<std::string> minor;
   for (const Scenario& scenario : *variants) {
     Reruns reruns(parsed, scenario, request, report);
@@ -228,10 +238,12 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
       });
     }
     if (const auto& error = reruns.error()) return tl::unexpected(*error);
-    is_undecided = is_undecided || result == nullptr || verdict_of(*result) == Verdict::undecided;
+    examined += result != nullptr ? 1 : 0;
+    if (result != nullptr && objection.empty()) objection = objection_of(*result);
     if (!inquiries.empty() || report.is_cut_short) break;
   }
-  report.summary = closing_text(report, request, is_undecided, !minor.empty());
+  report.is_cut_short |= request.is_cancelled != nullptr && request.is_cancelled();
+  report.summary = closing_text(report, request, examined == variants->size(), objection, !minor.empty());
   if (!minor.empty()) report.summary += fmt::format(" {}", fmt::join(minor, " "));
   report.summary = summary_with_assumptions(report);
   return report;

@@ -111,7 +111,7 @@ struct Limits {
 struct Report {
   std::string scenario, variant;
   std::uint64_t seed = 1;
-  std::vector<Explained> findings = {};    // the most severe first; empty if nothing went wrong
+  std::vector<Explained> findings = {};    // the most severe first; may be empty
   std::vector<Remedy> remedies = {};       // at most three, the best first
   std::vector<std::string> rejected = {};  // the changes that were tried and did not help
   std::size_t runs = 0;

@@ -26,13 +26,24 @@ double total_harm(const Inquiry& inquiry, const RunOutcome& outcome, const RunOu
   return burden(cost, outcome) - std::min(background, by_chance(outcome));
 }
 
+// Redeliveries that the design has anyway must not hide whether a remedy has removed a loss.
+double usual_repeats(const Inquiry& inquiry, const RunOutcome& outcome, const RunOutcome& untreated) {
+  const auto repeats = [](const RunOutcome& one) {
+    double sum = 0;
+    for (const CostPart& part : one.parts) sum += part.key == "data_duplicated" ? part.amount : 0;
+    return sum;
+  };
+  return inquiry.finding.kind == Harm::lost_data ? std::min(repeats(outcome), repeats(untreated)) : 0;
+}
+
 double harm_of(const Inquiry& inquiry, std::size_t position, const Effect& untreated, const Effect& effect) {
   const Effect::Part& part = effect.findings.at(position);
   const bool has_total = !part.is_beyond_outcome && (counts_requests(part.cost) || part.cost <= Cost::job_runs);
   if (!has_total) return part.amount;
   // A latency that falls by half can leave as many requests above the threshold.
   const double weight = inquiry.finding.kind == Harm::high_latency ? effect.outcome.longest_wait.seconds() : 1;
-  return weight * total_harm(inquiry, credited(untreated, effect), untreated.outcome);
+  return weight * total_harm(inquiry, credited(untreated, effect), untreated.outcome) -
+         usual_repeats(inquiry, effect.outcome, untreated.outcome);
 }
 
 std::string new_set_aside_text(const RunResult& before, const RunResult& after) {

@@ -196,7 +196,8 @@ Limits limits_of(const std::vector<Remedy>& remedies, Reruns& reruns,
     designs.push_back(remedy.overrides);
   }
   Survey(limits, std::move(designs), reruns).run(on_cells);
-  limits.headline = headline_of(limits, trials::script_of(reruns.scenario(), reruns.seed()));
+  limits.headline = reruns.runs_left() == 0 ? "The map is incomplete, because the search was interrupted."
+                                            : headline_of(limits, trials::script_of(reruns.scenario(), reruns.seed()));
   return limits;
 }
 

@@ -314,9 +314,16 @@ class RemedySearch {
           break;
         }
       if (cost_of(inquiries_[i].finding) == Cost::late) note_failing_fast(lines);
-      lines.push_back({Line::Type::note, chosen.empty() ? "no remedy found that reliably removes a fifth of it"
-                                                        : "none of the remedies removes a fifth of it"});
+      lines.push_back(
+          {Line::Type::note, chosen.empty() ? why_no_remedy() : "none of the remedies removes a fifth of it"});
     }
+  }
+
+  std::string why_no_remedy() const {
+    if (!report_.is_cut_short) return "no remedy found that reliably removes a fifth of it";
+    if (plans_.all().empty()) return "the search ended before it tried any remedy";
+    return fmt::format("the search ended after {}, before it had confirmed a remedy",
+                       counted_noun(plans_.all().size(), "change"));
   }
 
   // A failure ranks below any wait, so a timeout alone is no remedy. It may still be all that a caller can do.

@@ -9,6 +9,7 @@
 #include "findings/text.h"
 #include "kit/captions.h"
 #include "patterns/registry.h"
+#include "run/checks.h"
 #include "run/goals.h"
 
 namespace orrery::explain {
@@ -117,6 +118,20 @@ void add_capacity(std::vector<std::string>& texts, const Rerun& rerun, double wo
     texts.push_back(fmt::format("{} more worker{}", workers_figure(workers), workers == 1 ? "" : "s"));
 }
 
+// The first check that only the changed run leaves undecided, if that is its verdict.
+std::string new_doubt(const RunResult& original, const RunResult& changed) {
+  if (verdict_of(changed) != Verdict::undecided) return {};
+  const std::vector<Check> before = checks_of(original);
+  for (const Check& check : checks_of(changed)) {
+    const auto is_known = [&](const Check& one) { return one.name == check.name && one.verdict == check.verdict; };
+    if (check.verdict != Verdict::undecided || std::ranges::any_of(before, is_known)) continue;
+    return check.subject == Check::Subject::fault
+               ? fmt::format("{} is no longer tested, so the run's verdict is undecided", check.name)
+               : "the run's verdict is undecided";
+  }
+  return {};
+}
+
 // Everything that the plan's run has measured to be worse, the most severe first.
 std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, const Reruns& reruns) {
   const RunResult &original = *reruns.result(), &changed = *reruns.result({overrides_of(plan.changes)});
@@ -138,8 +153,7 @@ std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, co
     const Expectation* missed = expectation_of(found, reruns.scenario());
     const bool is_beyond_outcome = missed != nullptr
                                        ? is_goal(*missed) && missed->variant.empty()
-                                       : is_notable(found) && found.is_minor && found.evidence != "data_set_aside" &&
-                                             after[Cost::redelivered] == 0;
+                                       : is_notable(found) && found.is_minor && found.evidence != "data_set_aside";
     if (is_beyond_outcome && found.part <= 1 && whole_harm(found, original.findings).amount == 0)
       texts.push_back(harm_text(whole_harm(found, changed.findings)));
   }
@@ -148,10 +162,7 @@ std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, co
     if (const auto slower = slower_clients(original, changed, reruns); !slower.empty()) texts.push_back(slower.front());
   for (const std::string& caveat : changed.unmodelled)
     if (std::ranges::count(original.unmodelled, caveat) == 0) texts.push_back(caveat);
-  const auto is_open = [](const ExpectationFinding& one) { return one.finding.verdict == Verdict::undecided; };
-  if (verdict_of(changed) == Verdict::undecided && verdict_of(original) != Verdict::undecided &&
-      std::ranges::none_of(original.expectations, is_open))
-    texts.emplace_back("the run's verdict is undecided");
+  if (std::string doubt = new_doubt(original, changed); !doubt.empty()) texts.push_back(std::move(doubt));
   return texts;
 }
 

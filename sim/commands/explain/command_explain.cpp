@@ -39,7 +39,7 @@ class ExplainCommand {
     const auto report = explain::explain_scenario(text_, request());
     progress_.clear();
     live_.clear();
-    if (!report) return output::is_interrupted() ? ExitCode::held : fail(report.error());
+    if (!report) return output::is_interrupted() ? ExitCode::undecided : fail(report.error());
     if (options_.apply && !output::is_interrupted()) return apply(*report, *options_.apply);
     print(options_.json ? explain::report_json(*report) + "\n" : final_text(*report));
     if (options_.apply) complain(fmt::format("interrupted, so {} was not written", options_.output), "explain");

@@ -6,5 +6,6 @@ system:
   payouts: { kind: service, data: key-value }
 faults:
   - { at: 2s, crash: job-1 }
+accept: [failed job runs, leader outages]  # a failover takes time
 expect:
   - { metric: requests, of: payouts, during: 6s..10s, is: 8 }

@@ -7,5 +7,6 @@ system:
   payouts: { kind: service, data: key-value }
 faults:
   - { at: 2200ms, pause: leader of job, for: 6s }
+accept: [failed job runs, leader outages]  # a failover takes time
 expect:
   - { event: late_write_accepted, of: job, at_most: 0 }
