@@ -6,7 +6,9 @@
 #include "findings/incident.h"
 #include "findings/paths.h"
 #include "findings/text.h"
+#include "kit/node_kind.h"
 #include "kit/nothing_lost.h"
+#include "kit/store_operations.h"
 #include "patterns/risks.h"
 #include "run/data_verdict.h"
 #include "run/harm_watch.h"
@@ -68,6 +70,25 @@ void add_damage_of_ledger(const SystemGraph& system, RunResult& result) {
                            [](const RunHarm& one) { return std::tie(one.name.harm, one.name.subject); });
 }
 
+// The backend of a program has `effects` so that backed-responses can see its work, even if that is only to read.
+bool is_only_read_by_program(const std::string& backend, const SystemGraph& system) {
+  bool has_program = false;
+  for (const GroupSpec& group : system.groups())
+    for (const Link& link : group.links) {
+      if (link.call == nullptr) continue;
+      has_program = has_program || (is_program(*group.kind) && link.to->name == backend);
+      if (!group.kind->has_operations) continue;
+      const auto sent = operations_sent(group, *link.call);
+      if (sent.empty() || !std::ranges::all_of(sent, [](Name name) { return is_query(name); })) return false;
+    }
+  return has_program;
+}
+
+bool stage_accepts(const HarmName& name, const SystemGraph& system) {
+  return !is_damage(name.harm) ||
+         (name.harm == SevereHarm::repeated_effects && is_only_read_by_program(name.subject, system));
+}
+
 }  // namespace
 
 bool can_violate(SevereHarm harm, const std::string& invariant) {
@@ -90,7 +111,7 @@ void judge_harms(const Scenario& scenario, const Invariants& invariants, std::sp
   result.is_stage = scenario.is_stage;
   add_damage_of_ledger(system, result);
   for (RunHarm& harm : result.harms)
-    if (is_accepted(scenario.accepted, harm.name) || (scenario.is_stage && !is_damage(harm.name.harm)) ||
+    if (is_accepted(scenario.accepted, harm.name) || (scenario.is_stage && stage_accepts(harm.name, system)) ||
         std::ranges::any_of(allowing, [&](const MetricQuery* one) { return bounds_harm(*one, harm, system); }))
       harm.status = RunHarm::Status::accepted;
   // An expected violation allows the harm that causes it. The ledger has more exact rules for losses and differences.

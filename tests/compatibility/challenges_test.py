@@ -8,24 +8,43 @@ VERSION, DIGEST = "0.4.0 (d752f76)", "cac9a19f9e3a1ea3"
 DESIGN = ROOT / "tests/challenge/designs/lunch-rush.yaml"
 
 
-def released_grades() -> dict[str, list[str]]:
-    lines = (RELEASED / f"challenges.{RELEASE}.txt").read_text().splitlines()
+def released_grades(release: str) -> dict[str, list[str]]:
+    lines = (RELEASED / f"challenges.{release}.txt").read_text().splitlines()
     return {name: rest for name, *rest in map(str.split, lines) if name != "#"}
 
 
 class Challenges(ProgramTest):
     @suite.sampled
     def test_each_challenge_keeps_its_digest_and_the_grades_of_its_start_and_solutions(self) -> None:
-        folder, expected = self.unpack_scenarios(RELEASE) / "challenges", released_grades()
-        self.assertCountEqual([file.stem for file in folder.glob("*.yaml") if len(file.suffixes) == 1], list(expected))
-        for name, (digest, *grades) in suite.sample(expected.items(), len(expected)):
-            with self.subTest(name):
-                file = folder / f"{name}.yaml"
+        copies = {}
+        for release in (RELEASE, "6fd3858f"):
+            folder, expected = self.unpack_scenarios(release) / "challenges", released_grades(release)
+            names = [file.stem for file in folder.glob("*.yaml") if len(file.suffixes) == 1]
+            self.assertCountEqual(names, list(expected))
+            copies |= {digest: (folder / f"{name}.yaml", grades) for name, (digest, *grades) in expected.items()}
+        for digest, (file, grades) in suite.sample(copies.items(), len(copies)):
+            with self.subTest(file.stem, digest=digest):
                 found = self.json("validate", file, codes=(0,))["files"][0]["grades"]
                 self.assertEqual([f"{one['submission'].split()[-1]}:{one['points']}:{one['price']}" for one in found],
                                  grades)
-                self.orrery("exercise", file, name, "--freeze")
-                self.assertIn(f"exercise_digest: {digest}\n", (self.folder / name / "frozen.txt").read_text())
+                self.orrery("exercise", file, digest, "--freeze")
+                self.assertIn(f"exercise_digest: {digest}\n", (self.folder / digest / "frozen.txt").read_text())
+
+    def test_a_released_stage_keeps_its_digest_and_lets_a_solution_repeat_reads(self) -> None:
+        released = self.unpack_scenarios("6fd3858f") / "exercises"
+        for folder in (released, ROOT / "scenarios/exercises"):
+            self.orrery("exercise", folder / "circuit-breaker", "term", "--freeze")
+            self.assertIn("exercise_digest: beb6b6727260df7b\n", (self.folder / "term/frozen.txt").read_text())
+        solution = ROOT / "tests/exercises/solutions/ambassador.py"
+        self.orrery("grade", released / "ambassador", solution, "--no-sandbox", "--stage=slow-replica", codes=(0,))
+
+    def test_a_folder_with_a_class_report_takes_a_late_design(self) -> None:
+        self.unpack_archive("grades.challenge.6fd3858f")
+        self.write("subs/c.yaml", DESIGN.with_name("sold-out.yaml").read_text())
+        self.orrery("grade", "sold-out", "subs/c.yaml", "--out=grades", codes=(0,))
+        self.assertEqual([(row["points"], row["exercise_digest"]) for row in self.csv("grades/grades.csv")],
+                         [(points, "c90549487baa92bf") for points in ("100", "10", "100")])
+        self.assertIn("c.yaml", (self.folder / "grades/class-report.html").read_text())
 
     def test_a_frozen_challenge_grades_and_still_refuses_an_edit(self) -> None:
         self.unpack_archive(f"frozen.challenge.{RELEASE}")

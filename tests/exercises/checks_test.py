@@ -35,7 +35,9 @@ class Checks(ProgramTest):
 
     def test_a_faithful_program_passes_all_checks(self):
         checks = ["linearizability", "backed-responses", "stored-values", "past-versions", "ordered-delivery"]
-        expect = "expect:\n" + "".join(f"  - invariants: {check}\n" for check in checks)
+        # Both stores apply each write, as ordered-delivery demands.
+        expect = "accept: [repeated effects at store]\nexpect:\n"
+        expect += "".join(f"  - invariants: {check}\n" for check in checks)
         self.assertEqual(self.run_node(TO_BOTH, ", ".join(checks), expect).returncode, 0)
 
     @suite.long

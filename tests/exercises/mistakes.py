@@ -17,6 +17,8 @@ PROGRAM_ERROR = "program-error"
 MISTAKES = {
     "ambassador": [
         Mistake("always unknown", "failed", 1, PROGRAM_ERROR, {'else "failed"': 'else "unknown"'}),
+        Mistake("gives up silently", "failed", 1, "throughput",
+                {'self.reply(request, "unknown" if may_have_effect else "failed")': "pass"}),
         Mistake("never unknown", "unknown", 1, PROGRAM_ERROR, {'"unknown" if': '"failed" if'}),
         Mistake("reports only the last attempt", "unknown", 1, PROGRAM_ERROR,
                 {'"unknown" if may_have_effect': '"unknown" if answer.status == "timeout"'}),

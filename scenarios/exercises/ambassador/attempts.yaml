@@ -37,10 +37,11 @@ expect:
     at_least: 60
     at_most: 100
     hint: Every attempt at these 20 requests failed at once. Make three to five attempts for each.
-  - metric: operations
+  # All 20 requests must end before the client's timeout.
+  - metric: throughput
     of: client
     during: 0s..10900ms
-    at_least: 20
+    at_least: 1.8/s
     hint: Reply "failed" when you give up. Do not leave the client waiting.
   - metric: success_rate
     of: later
@@ -61,3 +62,5 @@ expect:
     during: 32029ms..33s
     at_most: 0
     hint: These requests had a deadline of 25 ms. Check it just before each attempt, after any pause.
+
+stage: true

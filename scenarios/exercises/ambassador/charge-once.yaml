@@ -40,3 +40,5 @@ expect:
     during: 0s..errors
     at_most: 630
     hint: The client sends about 240 requests here. Make another attempt only after an error or a timeout.
+
+stage: true

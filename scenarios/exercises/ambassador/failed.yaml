@@ -24,8 +24,11 @@ expect:
     at_least: 60
     at_most: 100
     hint: Every attempt at these 20 requests failed. Make three to five attempts for each.
-  - metric: operations
+  # All 20 requests must end before the client's timeout.
+  - metric: throughput
     of: client
     during: 0s..10900ms
-    at_least: 20
+    at_least: 1.8/s
     hint: Reply "failed" when you give up. Do not leave the client waiting.
+
+stage: true

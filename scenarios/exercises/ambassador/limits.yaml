@@ -61,3 +61,5 @@ expect:
     during: 0s..outage
     at_most: 75
     hint: The client sent 30 requests, and all replicas are healthy. Do not send each request to every replica.
+
+stage: true

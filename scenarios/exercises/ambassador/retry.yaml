@@ -29,3 +29,5 @@ expect:
     of: backend
     at_most: 630
     hint: The client sends about 240 requests here. Make another attempt only after an error or a timeout.
+
+stage: true

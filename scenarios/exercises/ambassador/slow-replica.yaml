@@ -38,3 +38,5 @@ expect:
     of: backend
     at_most: 600
     hint: The client sends about 280 requests. Do not send each of them to every replica.
+
+stage: true

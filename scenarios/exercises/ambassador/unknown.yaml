@@ -25,8 +25,11 @@ expect:
     at_least: 80
     at_most: 200
     hint: No attempt at these 40 requests succeeded. Retry after a timeout, up to five attempts for each.
-  - metric: operations
+  # All 20 requests must end before the client's timeout.
+  - metric: throughput
     of: client
     during: 0s..10900ms
-    at_least: 20
+    at_least: 1.8/s
     hint: Reply "unknown" when you give up. Do not leave the client waiting.
+
+stage: true

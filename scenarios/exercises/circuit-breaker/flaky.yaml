@@ -34,3 +34,5 @@ expect:
     during: outage + 2s..outage.end
     at_least: 1
     hint: An open breaker must send a probe at least every 2 s.
+
+stage: true

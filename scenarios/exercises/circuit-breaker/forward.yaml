@@ -18,3 +18,5 @@ expect:
     of: client
     at_least: 99%
     hint: The backend is healthy here. Forward every request, and give the backend at least 300 ms to answer.
+
+stage: true

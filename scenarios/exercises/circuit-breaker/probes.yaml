@@ -52,3 +52,5 @@ expect:
     during: 3s..16s
     at_most: 2
     hint: Reply "rejected" at once while the breaker is open, and pass the answer to a probe on.
+
+stage: true

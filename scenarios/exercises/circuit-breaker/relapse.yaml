@@ -33,3 +33,5 @@ expect:
     during: second + 2s..second.end
     at_most: 12
     hint: The backend has been failing for 2 s. A breaker that has closed must be able to open again.
+
+stage: true

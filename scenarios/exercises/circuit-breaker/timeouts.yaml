@@ -30,3 +30,5 @@ expect:
     at_least: 99%
     hint: The backend has recovered. An open breaker must send a probe at least every 2 s, and close when probes
       succeed.
+
+stage: true

@@ -49,3 +49,5 @@ expect:
     of: view
     at_least: 100
     hint: About 200 of the requests are gets. Send them to the views.
+
+stage: true

@@ -82,3 +82,5 @@ expect:
     stat: p50
     at_least: 4ms
     hint: These replies came sooner than a view can answer. Relay its answer; do not answer from copies of your own.
+
+stage: true

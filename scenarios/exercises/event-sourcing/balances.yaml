@@ -31,3 +31,5 @@ expect:
     of: client
     at_least: 99%
     hint: Answer every get, add and put with "ok" within 400 ms.
+
+stage: true

@@ -48,3 +48,5 @@ expect:
     during: last.end + 500ms..5s
     at_least: 99%
     hint: The ledger is running again, and must answer every request within 400 ms.
+
+stage: true

@@ -48,3 +48,5 @@ expect:
     of: auditor
     at_least: 0.1/s
     hint: Answer get-version once the version is durable (rule 5).
+
+stage: true

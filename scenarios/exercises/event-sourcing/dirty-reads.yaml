@@ -41,3 +41,5 @@ expect:
     during: 9s..10s
     at_least: 99%
     hint: The ledger is running again, and must answer every request within 400 ms.
+
+stage: true

@@ -55,3 +55,5 @@ expect:
     of: auditor and late-auditor
     at_least: 90%
     hint: These versions exist. Keep every event, not just the latest balance.
+
+stage: true

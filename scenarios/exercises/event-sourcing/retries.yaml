@@ -49,3 +49,5 @@ expect:
     during: 0s..5s
     at_least: 98%
     hint: The clients retry until the ledger is back. Answer a retry with "ok" and the result of its first attempt.
+
+stage: true

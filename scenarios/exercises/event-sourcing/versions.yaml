@@ -57,3 +57,5 @@ expect:
     of: missing
     at_most: 0%
     hint: Version 401 does not exist. Reply "conflict".
+
+stage: true

@@ -66,3 +66,5 @@ expect:
     during: last.end + 1s..16s
     at_least: 0.5/s
     hint: All faults have ended. The servers must elect a leader and answer again.
+
+stage: true

@@ -90,3 +90,5 @@ expect:
     at_least: 0.5/s
     hint: A majority of the servers is still running. They must elect a leader that has all the data, whichever server
       has failed.
+
+stage: true

@@ -36,3 +36,5 @@ expect:
     during: 2s..4s
     at_least: 0.5/s
     hint: The servers must agree on a leader within 2 s and answer the clients.
+
+stage: true

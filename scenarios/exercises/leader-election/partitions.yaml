@@ -74,3 +74,5 @@ expect:
     during: down-3 + 500ms..down-3.end
     at_least: 0.5/s
     hint: Three of the five servers are running. They must elect a leader and accept writes.
+
+stage: true

@@ -51,3 +51,5 @@ expect:
     during: 5940ms..6460ms
     at_least: 1
     hint: Billing has a backlog. Retry a failed delivery within 500 ms, also after a restart.
+
+stage: true

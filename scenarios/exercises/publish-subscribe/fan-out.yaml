@@ -32,3 +32,5 @@ expect:
     of: publisher
     at_least: 98%
     hint: Reply "ok" to each publication once it is safe on your disk. Do not wait for the subscribers.
+
+stage: true

@@ -32,3 +32,5 @@ expect:
     of: publisher
     at_least: 90%
     hint: Reply "ok" to each publication, and to its retries, once it is safe on your disk.
+
+stage: true

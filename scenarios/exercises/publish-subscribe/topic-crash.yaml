@@ -48,3 +48,5 @@ expect:
     at_least: 2/s
     hint: A subscriber is unavailable here. Acknowledge each publication once it is on your disk, without waiting for
       its delivery.
+
+stage: true

@@ -73,3 +73,5 @@ expect:
       hint: "Rule 2: store-a owns shard 3, and must serve it while store-a-2 is down." }
   - { metric: goodput, of: client3, during: down-3 + 100ms..down-3.end, at_least: 0.5/s,
       hint: "Rule 2: store-a owns shard 3, and must serve it while store-a-3 is down." }
+
+stage: true

@@ -58,3 +58,5 @@ expect:
       hint: "Rule 2: store-a-2 is down, but the other two servers have restarted." }
   - { metric: goodput, of: client2, during: down-3 + 100ms..down-3.end, at_least: 0.5/s,
       hint: "Rule 2: store-a-3 is down, but the other two servers have restarted." }
+
+stage: true

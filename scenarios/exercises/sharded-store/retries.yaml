@@ -83,3 +83,5 @@ expect:
       hint: "Rule 2: store-c owns shard 1, and must serve it while store-c-2 is down." }
   - { metric: goodput, of: client1, during: down-3 + 100ms..down-3.end, at_least: 0.5/s,
       hint: "Rule 2: store-c owns shard 1, and must serve it while store-c-3 is down." }
+
+stage: true

@@ -51,3 +51,5 @@ expect:
       hint: &hint-4 "Rule 2: a restarted router must find shards 3 and 4 in store-b, without the controller or store-a."
         }
   - { metric: goodput, of: client4, during: only-b + 100ms..only-b.end, at_least: 0.5/s, hint: *hint-4 }
+
+stage: true

@@ -66,3 +66,5 @@ expect:
     stat: p50
     at_least: 10ms
     hint: These replies came sooner than a store can answer. Relay its answer; do not answer from copies of your own.
+
+stage: true

@@ -77,3 +77,5 @@ expect:
     at_least: 10ms
     hint: These replies came sooner than the legacy system can answer. Relay its answer; do not answer from copies of
       your own.
+
+stage: true

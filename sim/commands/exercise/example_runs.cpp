@@ -85,7 +85,7 @@ tl::expected<std::string, std::string> ExampleRuns::page_of(const std::string& i
       launch([&] { return run_file::run_traced(*scenario, request, *trace, run_file::EventForm::packed); });
   if (!result) return failure(result.error().text);
   if (!result->run_file_error.empty()) return failure(result->run_file_error);
-  if (verdict_of(*result) == Verdict::held) return failure("it passed when it was repeated");
+  if (challenge::earns_points(*result)) return failure("it passed when it was repeated");
   const auto page = example_page(*trace);
   return page ? page : failure(page.error());
 }

@@ -120,7 +120,7 @@ class ModuleFiles {
     files_[folder / exercise::kExerciseFile] = without_comments(read_text_file(file).value_or(""));
     for (const exercise::Part& part : one.parts) add(folder / part.skeleton, one.folder / part.skeleton);
     for (const exercise::Stage& stage : one.stages) {
-      add(folder / stage.file, one.folder / stage.file);
+      add(folder / stage.file, one.folder / stage.file, stage.text.text);
       add_inputs(stage.text, (folder / stage.file).parent_path());
     }
     if (handout.contains(exercise::kFrozenFile)) add(folder / exercise::kFrozenFile, handout.at(exercise::kFrozenFile));

@@ -84,12 +84,22 @@ void read_move(Part& part, const YamlNode& node, Reporter& reporter) {
                                              : "this move goes at a group: write its name");
 }
 
+// A design must not decide how it is judged.
+void check_design_path(const std::string& path, Place place, Reporter& reporter) {
+  for (const char* key : {"accept", "faults", "nemesis"})
+    if (overlap(path, key))
+      reporter.error(place, fmt::format("a design cannot change {}", in_quotes(key)), "it belongs to the stages");
+}
+
 Part read_part(const YamlNode& node, Reporter& reporter) {
   Part part{text_at(node, "id"), text_at(node, "name"), text_at(node, "help"), integer_at(node, "price")};
   part.place = node.place;
   for (const YamlNode* spot : items_at(node, "at")) part.spots.push_back(read_spot(spot->text));
   if (const YamlNode* set = child(node, "set")) {
-    for (const YamlEntry& change : set->entries) part.overrides.emplace_back(change.key, override_text(change.value));
+    for (const YamlEntry& change : set->entries) {
+      check_design_path(change.key, change.key_place, reporter);
+      part.overrides.emplace_back(change.key, override_text(change.value));
+    }
     if (part.name.empty() || part.spots.empty() || part.overrides.empty())
       reporter.error(node.place, "a part with `set` needs a `name`, a place under `at`, and at least one setting");
   } else {
@@ -103,6 +113,7 @@ OpenSetting read_open_setting(const YamlNode& node, Reporter& reporter) {
                    .label = text_at(node, "label"),
                    .price = integer_at(node, "price"),
                    .place = node.place};
+  check_design_path(open.path, child(node, "path")->place, reporter);
   for (const YamlNode* value : items_at(node, "values")) open.values.push_back(override_text(*value));
   const std::string range = text_at(node, "range");
   if (const std::size_t dots = range.find(".."); dots != std::string::npos) {
@@ -130,6 +141,10 @@ Stage read_stage(const YamlNode& node, const YamlNode& root, Reporter& reporter)
       goals.push_back(*goal);
     }
   put(stage.node, "goals", list_node(std::move(goals)));
+  std::vector<YamlNode> harms;
+  for (const YamlNode* owner : {&node, &root})
+    for (const YamlNode* harm : items_at(*owner, "accept")) harms.push_back(*harm);
+  if (!harms.empty()) put(stage.node, "accept", list_node(std::move(harms)));
   return stage;
 }
 

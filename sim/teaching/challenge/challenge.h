@@ -53,7 +53,7 @@ struct Stage {
   std::string id, title;
   std::int64_t points = 0;
   experiment::Seeds seeds = {};  // the public ones
-  YamlNode node = {};            // as written, with the goals of all stages after its own
+  YamlNode node = {};            // as written, with the `goals` and `accept` of all stages after its own
 };
 
 struct Challenge {

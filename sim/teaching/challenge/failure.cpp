@@ -9,6 +9,7 @@
 #include "findings/text.h"
 #include "kit/captions.h"
 #include "patterns/registry.h"
+#include "run/checks.h"
 #include "teaching/challenge/quantities.h"
 #include "teaching/challenge/stage.h"
 #include "teaching/challenge/trees.h"
@@ -19,7 +20,7 @@ namespace orrery::challenge {
 
 namespace {
 
-// A stage that met all of its goals has failed by an invariant.
+// A stage that met all of its goals has failed by damage or by an invariant.
 struct MissedGoal {
   std::string label = {}, group = {};
   const Metric* metric = nullptr;
@@ -69,14 +70,29 @@ bool occurs_during(const RunFinding& finding, const MissedGoal& goal) {
          });
 }
 
+// False for damage that the stage accepts.
+bool fails_stage(const RunFinding& finding, const RunResult& result) {
+  if (finding.source == RunFinding::Source::invariant)
+    return std::ranges::any_of(checks_of(result), [&](const Check& check) {
+      return check.name == finding.evidence && check.verdict == Verdict::failed;
+    });
+  return std::ranges::any_of(result.harms, [&](const RunHarm& harm) {
+    return harm.status == RunHarm::Status::unaccepted && harm.name.subject == finding.subject &&
+           harm.metric == finding.evidence;
+  });
+}
+
 // Compared in order; true is more relevant.
 using Relevance = std::array<bool, 5>;
 
 // A finding must measure the goal's harm, or occur in the goal's period at its group or at a neighbour of that.
-std::optional<Relevance> relevance(const RunFinding& finding, const MissedGoal& goal, const YamlNode& system) {
+std::optional<Relevance> relevance(const RunFinding& finding, const MissedGoal& goal, const RunResult& result,
+                                   const YamlNode& system) {
   if (finding.kind == Harm::missed_expectation || finding.evidence == kMetNothing) return std::nullopt;
-  if (goal.is_of_invariants)
-    return finding.kind <= Harm::repeated_data ? std::optional(Relevance{!finding.is_minor}) : std::nullopt;
+  if (goal.is_of_invariants) {
+    if (finding.kind > Harm::repeated_data) return std::nullopt;
+    return Relevance{fails_stage(finding, result), !finding.is_minor};
+  }
   // No finding explains the events or the state that a goal can ask about.
   if (goal.metric == nullptr) return std::nullopt;
   const auto is_own = [&](const std::string& group) { return goal.group.empty() || group == goal.group; };
@@ -97,7 +113,7 @@ std::optional<Relevance> relevance(const RunFinding& finding, const MissedGoal& 
 
 // Among equals the first, which is the most severe. Null if there is none.
 const RunFinding* finding_for(const MissedGoal& goal, const RunResult& result, const YamlNode& system) {
-  const auto relevance_of = [&](const RunFinding& one) { return relevance(one, goal, system); };
+  const auto relevance_of = [&](const RunFinding& one) { return relevance(one, goal, result, system); };
   const auto best = std::ranges::max_element(result.findings, {}, relevance_of);
   return best != result.findings.end() && relevance_of(*best) ? &*best : nullptr;
 }
@@ -208,6 +224,7 @@ std::string joined_cause(const std::string& harm, const std::string& mechanism) 
 }  // namespace
 
 Failure failure_of(const Stage& stage, const Design& design, const Scenario& scenario, const RunResult& result) {
+  if (passes(verdict_of(result))) return {"None of its goals applies to this design.", "the stage checked nothing"};
   const MissedGoal goal = missed_goal(stage, design, scenario, result);
   const std::string missed =
       goal.label.empty() ? "the data was not shown to be intact" : fmt::format("missed the goal “{}”", goal.label);

@@ -14,7 +14,7 @@ struct Failure {
   std::string cause;
 };
 
-// The result must not have held, and needs RunDetail::findings. It explains the goal that summary_of() reports.
+// The result must earn no points, and needs RunDetail::findings. It explains what summary_of() reports.
 Failure failure_of(const Stage& stage, const Design& design, const Scenario& scenario, const RunResult& result);
 
 }  // namespace orrery::challenge

@@ -38,11 +38,12 @@ constexpr language::Section kSetting{
 constexpr language::Key kStageKeys[] = {
     required_value("id", ParameterType::name, "", "Its name in results"),
     required_value("title", ParameterType::text, "", "What happens in it"),
-    required_value("points", ParameterType::integer, kAmounts, "Awarded if all goals hold at every seed"),
+    required_value("points", ParameterType::integer, kAmounts, "Awarded if the stage holds at every seed"),
     required_value("seeds", ParameterType::text, "", "The public seeds, such as 1..3"),
     shaped("set", Shape::settings, "Settings that are applied after the design, such as a higher load"),
     shaped("faults", Shape::values, "Faults as in a scenario; each may have `if_group` or `unless_group`"),
     shaped("goals", Shape::values, "Further goals of this stage"),
+    shaped("accept", Shape::texts, "Further damage that this stage tolerates"),
 };
 constexpr language::Section kStage{
     .name = "stage", .help = "A run that judges the design", .keys = kStageKeys, .is_literal = true};
@@ -60,6 +61,8 @@ constexpr language::Key kChallengeKeys[] = {
     shaped("settings", Shape::section_list, "The settings that students may change without a part", &kSetting),
     shaped("goals", Shape::values,
            "The goals of all stages: expectations with a `label`; each may have `if_group` or `unless_group`"),
+    shaped("accept", Shape::texts,
+           "Damage that all stages tolerate, as in a scenario: [lost writes at db]. Any other damage fails a stage"),
     required_shaped("stages", Shape::section_list, "The stages", &kStage),
     shaped("hints", Shape::texts, "Hints, which are shown one at a time"),
     language::value("explanation", ParameterType::text, "", "", "Plain text that is shown after passing"),

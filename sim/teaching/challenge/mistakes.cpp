@@ -100,6 +100,20 @@ void check_group_names(const Challenge& challenge, const Sample& sample, Reporte
   for (const Stage& stage : challenge.stages) std::ranges::for_each(optional_groups(stage), check);
 }
 
+void check_accepted_harms(const Stage& stage, const Challenge& challenge, const Sample& sample, Reporter& reporter) {
+  for (const YamlNode* item : items_at(stage.node, "accept")) {
+    const std::optional<HarmName> name = read_harm_name(item->text);
+    const auto accepts = [&](const YamlNode& tree) {
+      const auto scenario = load_scenario_text(stage_text(challenge, stage, {{}, tree}));
+      return !scenario || std::ranges::count(scenario->accepted, name) > 0;
+    };
+    if (name && std::ranges::none_of(sample.trees, accepts))
+      reporter.error(item->place, fmt::format("accept: no design has {} {}",
+                                              name->harm == SevereHarm::violations ? "an invariant" : "a group",
+                                              in_quotes(name->subject)));
+  }
+}
+
 }  // namespace
 
 std::string mistakes_of(const Challenge& challenge) {
@@ -109,6 +123,7 @@ std::string mistakes_of(const Challenge& challenge) {
   for (const Part& part : challenge.parts) check_part(part, sample, reporter);
   for (const OpenSetting& open : challenge.settings) check_setting(open, sample, reporter);
   check_group_names(challenge, sample, reporter);
+  for (const Stage& stage : challenge.stages) check_accepted_harms(stage, challenge, sample, reporter);
   for (const YamlNode& tree : sample.trees)
     for (const Stage& stage : challenge.stages) check_stage(challenge, stage, {{}, tree}, reporter);
   return reporter.errors().str();

@@ -10,6 +10,8 @@
 #include "editing/knob_values.h"
 #include "editing/yaml_patch.h"
 #include "run/bounds.h"
+#include "run/checks.h"
+#include "scenario/checks/invariant_names.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/settings.h"
@@ -68,6 +70,27 @@ void default_to_immediate_supervisors(YamlNode& tree) {
   }
 }
 
+// The groups, or else the invariants, that can be the subject of such a harm.
+std::vector<std::string> harm_subjects(const YamlNode& tree, SevereHarm harm) {
+  const auto scenario = load_tree(tree);
+  if (!scenario || scenario->groups.empty()) return {};
+  if (harm == SevereHarm::violations) return invariant_names(system_of(scenario->groups.front().values));
+  std::vector<std::string> groups;
+  groups.reserve(scenario->groups.size());
+  for (const Group& group : scenario->groups) groups.push_back(group.name);
+  return groups;
+}
+
+// A stage may also accept the harms of a group or an invariant that only a part adds.
+void put_accepted_harms(YamlNode& tree, const Stage& stage) {
+  std::vector<YamlNode> harms;
+  for (const YamlNode* item : items_at(stage.node, "accept"))
+    if (const std::optional<HarmName> name = read_harm_name(item->text);
+        !name || name->subject.empty() || std::ranges::count(harm_subjects(tree, name->harm), name->subject) > 0)
+      harms.push_back(*item);
+  if (!harms.empty()) put(tree, "accept", list_node(std::move(harms)));
+}
+
 // With the challenge's names.
 YamlNode stage_tree(const Challenge& challenge, const Stage& stage, const Design& design, Reporter& reporter) {
   YamlNode tree = design.names.given(design.tree);
@@ -83,6 +106,7 @@ YamlNode stage_tree(const Challenge& challenge, const Stage& stage, const Design
   if (goals.empty()) reporter.error(stage.node.place, "this stage has no goal, so it cannot judge");
   if (!faults.empty()) put(tree, "faults", list_node(std::move(faults)));
   put(tree, "expect", list_node(std::move(goals)));
+  put(tree, "stage", text_node("true"));
   if (const YamlNode* set = child(stage.node, "set"))
     for (const YamlEntry& change : set->entries) {
       // A stage may also set something in a group that only a part adds.
@@ -95,6 +119,7 @@ YamlNode stage_tree(const Challenge& challenge, const Stage& stage, const Design
         reporter.error(change.key_place, setting.error().text, setting.error().note);
     }
   default_to_immediate_supervisors(tree);
+  put_accepted_harms(tree, stage);
   return tree;
 }
 
@@ -109,8 +134,9 @@ YamlNode with_own_names(YamlNode tree, const Names& names) {
 // "at least 99%"; empty for an invariant.
 std::string demand_of(const YamlNode& goal) {
   const std::string least = in_prose(text_at(goal, "at_least")), most = in_prose(text_at(goal, "at_most"));
-  if (!least.empty()) return most.empty() ? "at least " + least : fmt::format("{} to {}", least, most);
-  return most.empty() ? text_at(goal, "is") : most == "0" ? most : "at most " + most;
+  const std::string covered = child(goal, "for") != nullptr ? " for " + text_at(goal, "for") : "";
+  if (!least.empty()) return (most.empty() ? "at least " + least : fmt::format("{} to {}", least, most)) + covered;
+  return (most.empty() ? text_at(goal, "is") : most == "0" ? most : "at most " + most) + covered;
 }
 
 // Empty if no invariant is violated.
@@ -121,9 +147,9 @@ std::string first_breach(const RunResult& result) {
   return {};
 }
 
-// The value that decided the verdict. If unanswered requests did, it is their range.
+// The value that decided the verdict. If failed or unanswered requests did, it is their range.
 std::string deciding_figure(const JudgedValue& numbers) {
-  if (numbers.range) return unanswered_text(numbers.unit, *numbers.range);
+  if (numbers.range) return range_text(numbers.unit, *numbers.range);
   if (!numbers.value) return "nothing was measured";
   const std::string figure = figure_text(numbers.unit, numbers.value);
   return numbers.left_out > 0 ? fmt::format("{} {}", figure, left_out_text(numbers.left_out)) : figure;
@@ -141,6 +167,13 @@ std::string figure_line(const YamlNode& goal, const Finding& finding, const std:
   return has_held ? fmt::format("{}: {}", label, figure) : fmt::format("{}: {}; the goal is {}", label, figure, demand);
 }
 
+// Of a check that is no goal, and that did not hold.
+std::string objection_line(const Check& check, const std::string& breach) {
+  if (check.verdict != Verdict::failed) return "The run does not show that the data is intact";
+  return check.subject == Check::Subject::harm ? "The data is damaged: " + check.figure
+                                               : "A guarantee is broken: " + breach;
+}
+
 }  // namespace
 
 ScenarioText stage_text(const Challenge& challenge, const Stage& stage, const Design& design) {
@@ -152,6 +185,13 @@ ScenarioText stage_text(const Challenge& challenge, const Stage& stage, const De
           stage.id + ".yaml",
           fmt::format("{}/{}", challenge.name, stage.id),
           {}};
+}
+
+bool earns_points(const RunResult& result) {
+  // An accepted outage also counts as a check that held, so the verdict alone is not enough.
+  return verdict_of(result) == Verdict::held && std::ranges::any_of(checks_of(result), [](const Check& check) {
+           return check.subject == Check::Subject::expectation && check.verdict == Verdict::held;
+         });
 }
 
 std::vector<std::string> goals_of(const Stage& stage, const Design& design) {
@@ -180,13 +220,18 @@ std::string summary_of(const Stage& stage, const Design& design, const Scenario&
   ORRERY_CHECK(goals.size() == scenario.expectations.size(), "the scenario to be that of the stage");
   const std::string breach = first_breach(result);
   const Verdict verdict = verdict_of(result);
+  if (passes(verdict) && !earns_points(result)) return kNothingChecked;
   std::vector<std::string> lines;
-  for (std::size_t i = 0; i < std::min(goals.size(), result.expectations.size()); ++i)
-    if (const Finding& finding = result.expectations[i].finding; finding.verdict == verdict)
-      lines.push_back(figure_line(goals[i], finding, breach));
-  if (!breach.empty()) lines.push_back("A guarantee is broken: " + breach);
-  if (lines.empty()) return "The run does not show that the data is intact";
-  lines.resize(std::min<std::size_t>(lines.size(), verdict == Verdict::held ? 2 : 1));
+  // The goals are the first checks.
+  const std::vector<Check> checks = checks_of(result);
+  for (std::size_t i = 0; i < checks.size(); ++i) {
+    if (checks[i].verdict != verdict) continue;
+    if (checks[i].subject == Check::Subject::expectation)
+      lines.push_back(figure_line(goals.at(i), result.expectations[i].finding, breach));
+    else if (!passes(verdict) && !checks[i].is_detail)
+      lines.push_back(objection_line(checks[i], breach));
+  }
+  lines.resize(std::min<std::size_t>(lines.size(), passes(verdict) ? 2 : 1));
   return fmt::format("{}", fmt::join(lines, ". "));
 }
 

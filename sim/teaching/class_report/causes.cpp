@@ -39,6 +39,7 @@ Cause cause_in_reason(const std::string& reason, bool is_design) {
   std::smatch match;
   if (std::regex_search(line, match, kInvariant)) return {"Invariant violated: " + match.str(1)};
   if (std::regex_match(line, match, kProgramError)) return {without_particulars(match[1]), "An error in the program"};
+  if (subject.starts_with("Damage (") || subject.starts_with("Outage (")) return {subject};
   return {subject == line ? line : "Expectation missed: " + subject};
 }
 

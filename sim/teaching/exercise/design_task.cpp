@@ -41,8 +41,9 @@ of a design is the sum of the prices of its parts and settings.
 
 ## Stages
 
-A stage gives its points if the design meets all of its goals at every seed. A goal must hold however the requests
-turn out that are still unanswered when the run ends.
+A stage gives its points if, at every seed, the design meets all of its goals and damages no data. Damage is a write
+or effect that is lost, repeated, half done, wrong or stale. A goal must hold however the requests turn out that are
+still unanswered when the run ends. A failed request counts as too slow, unless the goal says "for successes".
 {stages}
 ## What you may change
 
@@ -84,7 +85,7 @@ std::string stage_sections(const challenge::Challenge& challenge) {
     text += fmt::format("\n### {} ({} points)\n\n", stage.title, stage.points);
     for (const YamlNode* goal : items_at(stage.node, "goals")) text += goal_line(*goal);
     text += fmt::format("\nIt runs with:\n\n    seeds: {}\n", experiment::seeds_text(stage.seeds));
-    for (const char* key : {"set", "faults"})
+    for (const char* key : {"set", "faults", "accept"})
       if (const YamlNode* given = child(stage.node, key)) text += fmt::format("    {}: {}\n", key, flow_text(*given));
   }
   return text;

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "core/value_text.h"
+#include "editing/yaml_patch.h"
 #include "scenario/document/check_form.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
@@ -87,6 +88,17 @@ void check_parts_run(const Exercise& exercise, const YamlNode& groups, Reporter&
   }
 }
 
+ScenarioText marked_as_stage(ScenarioText source) {
+  std::optional<YamlNode> root = parse_map(source.text);
+  if (!root || child(*root, "stage") != nullptr) return source;
+  put(*root, "stage", text_node("true"));
+  const std::string marked = source.text + std::string(kStageMark);
+  // No line can follow a map in braces.
+  const std::optional<YamlNode> read = parse_map(marked);
+  source.text = read && is_same_tree(*read, *root) ? marked : with_tree(source.text, *root).value_or(source.text);
+  return source;
+}
+
 // The error is that of the stage's scenario file.
 tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise& exercise, Reporter& reporter) {
   const auto refuse = [&](const char* key, const std::string& why) { reporter.error(child(node, key)->place, why); };
@@ -110,9 +122,11 @@ tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise
     return stage;
   }
   auto source = read_scenario_text(file.string());
-  auto scenario = source ? load_scenario_text(*source) : tl::unexpected(source.error());
+  if (!source) return tl::unexpected(source.error());
+  stage.written = source->text;
+  stage.text = marked_as_stage(*std::move(source));
+  auto scenario = load_scenario_text(stage.text);
   if (!scenario) return tl::unexpected(scenario.error());
-  stage.text = *std::move(source);
   stage.scenario = *std::move(scenario);
   std::vector<std::string> absent;
   for (const Part& part : exercise.parts)

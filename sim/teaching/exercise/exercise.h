@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <tl/expected.hpp>
@@ -20,6 +21,8 @@ namespace orrery::exercise {
 
 inline constexpr const char* kSolutionFile = "solution.py";
 inline constexpr const char* kTaskFile = "task.md";
+// The grader appends this to a stage's scenario that lacks the key, so it is no part of the stage's digest.
+inline constexpr std::string_view kStageMark = "\nstage: true\n";
 
 // A group of `kind: program` that a student implements. A challenge has one part, with only the name of the design's
 // file.
@@ -37,7 +40,8 @@ struct Stage {
   std::filesystem::path file;  // the scenario, relative to the exercise's folder
   ScenarioText text;
   Scenario scenario;
-  std::vector<Part> parts;  // those that the scenario runs; none only with a warning
+  std::vector<Part> parts;   // those that the scenario runs; none only with a warning
+  std::string written = {};  // the file's own text; `text` also has the key `stage`
 };
 
 struct Exercise {

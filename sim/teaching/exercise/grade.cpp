@@ -7,8 +7,10 @@
 #include "analysis/fuzz/shrink.h"
 #include "core/check.h"
 #include "kit/program_binding.h"
+#include "run/checks.h"
 #include "run/launch.h"
 #include "run/run.h"
+#include "teaching/challenge/stage.h"
 #include "teaching/exercise/stage_runs.h"
 #include "teaching/exercise/wrong_request.h"
 #include "text/ascii.h"
@@ -52,7 +54,7 @@ class ProgramRunner final : public StageRunner {
 
   tl::expected<StageGrade, std::string> judge(const StageRun& run,
                                               const tl::expected<RunResult, RunError>& result) const override {
-    if (result && verdict_of(*result) == Verdict::held) return StageGrade{&run.stage};
+    if (result && challenge::earns_points(*result)) return StageGrade{&run.stage};
     if (!result && result.error().kind == RunError::Kind::input) return tl::unexpected(result.error().text);
     StageGrade one{&run.stage, Verdict::undecided};
     // A stage's hints are about what it adds to the earlier ones, so they would mislead about a bug that those found.
@@ -65,7 +67,7 @@ class ProgramRunner final : public StageRunner {
       one.example = fuzz::Shrunk{.scenario = run.stage.text, .seed = run.seed};
       one.request = request_named_in(one.reason);
       // Each further run of an endless loop would cost seconds.
-      one.can_shrink = !failure || failure->kind != "endless-loop";
+      one.can_shrink = !passes(verdict_of(*result)) && (!failure || failure->kind != "endless-loop");
     }
     // Without a sandbox, tracebacks name the copy.
     const std::string temporary = sandbox_.folder();
@@ -80,31 +82,71 @@ class ProgramRunner final : public StageRunner {
   tl::expected<void, std::string> bound_;  // for the latest stage that has started
 };
 
+std::string violation_reason(const InvariantFinding& invariant) {
+  const InvariantFinding::Breach& first = invariant.breaches.front();
+  const std::string who = first.text.starts_with(first.node) ? "" : first.node + ": ";
+  return fmt::format("{} is violated at {}: {}{}\nThe rule: {}\n", invariant.name, to_text(first.time), who, first.text,
+                     invariant.claim);
+}
+
+std::string expectation_reason(const Check& check, bool is_restated, bool gives_hints) {
+  const std::size_t hint = std::min(check.figure.find("Hint: "), check.figure.size());
+  std::string reason;
+  if (!is_restated)
+    reason = fmt::format("{}: {}\n", check.name, ascii::trimmed(std::string_view(check.figure).substr(0, hint)));
+  return gives_hints && hint < check.figure.size() ? reason + check.figure.substr(hint) + "\n" : reason;
+}
+
+std::string harm_reason(const Check& check, const RunResult& result) {
+  const RunHarm& harm =
+      *std::ranges::find(result.harms, check.name, [](const RunHarm& one) { return one.name.text(); });
+  if (!is_damage(harm.name.harm)) return fmt::format("Outage ({}): {}\n", check.name, check.figure);
+  std::string reason = fmt::format("Damage ({}): {}\n", check.name, check.figure);
+  if (!harm.example.empty())
+    reason += fmt::format("The first case: {}\n", harm.example);
+  else if (harm.record != RecordId{})
+    reason += fmt::format("The first case was at {}\n", to_text(harm.time));
+  return reason + "The rule: No write or effect may be lost, repeated, half done, wrong or stale\n";
+}
+
+// Whether the check is an expectation that failed because the invariant was violated.
+bool reports_violation(const Check& check, std::string_view invariant) {
+  return check.subject == Check::Subject::expectation && check.figure.starts_with("violated") &&
+         (check.name + check.figure).find(invariant) != std::string::npos;
+}
+
 }  // namespace
 
 std::string failure_reason(const RunResult& result, bool gives_hints) {
   if (const auto& failure = result.program_failure)
     return fmt::format("{} ({} at {}, {})\n{}", failure->summary, failure->node, to_text(failure->time),
                        failure->handling, failure->details);
-  std::string reason;
-  for (const InvariantFinding& invariant : result.invariants)
-    if (!invariant.breaches.empty() && !invariant.breach_is_expected) {
-      const InvariantFinding::Breach& first = invariant.breaches.front();
-      const std::string who = first.text.starts_with(first.node) ? "" : first.node + ": ";
-      reason += fmt::format("{} is violated at {}: {}{}\nThe rule: {}\n", invariant.name, to_text(first.time), who,
-                            first.text, invariant.claim);
-    }
+  const Verdict verdict = verdict_of(result);
+  if (passes(verdict)) return challenge::earns_points(result) ? "" : challenge::kNothingChecked;
   // What could not be decided matters only if nothing failed.
-  const bool has_violation = !reason.empty();
-  for (const ExpectationFinding& found : result.expectations) {
-    if (found.finding.verdict != verdict_of(result)) continue;
-    const std::string& figure = found.finding.figure;
-    const std::size_t hint = std::min(figure.find("Hint: "), figure.size());
-    if (!has_violation || !figure.starts_with("violated"))
-      reason += fmt::format("{}: {}\n", found.claim, ascii::trimmed(std::string_view(figure).substr(0, hint)));
-    if (gives_hints && hint < figure.size()) reason += figure.substr(hint) + "\n";
+  std::vector<Check> checks = checks_of(result);
+  std::erase_if(checks, [&](const Check& check) { return check.verdict != verdict; });
+  // Violations come first. One that restates damage takes the place of that only if the stage asks for it.
+  std::string reason;
+  bool has_told_damage = false;
+  for (const Check& check : checks) {
+    if (check.subject != Check::Subject::invariant || verdict != Verdict::failed) continue;
+    const InvariantFinding& invariant = *std::ranges::find(result.invariants, check.name, &InvariantFinding::name);
+    const auto asks = [&](const Check& other) { return reports_violation(other, check.name); };
+    if (invariant.breaches.empty() || (invariant.restates_harm && std::ranges::none_of(checks, asks))) continue;
+    reason += violation_reason(invariant);
+    has_told_damage = has_told_damage || invariant.restates_harm;
   }
-  return reason.empty() ? "an invariant could not be checked on what the submission did" : reason;
+  const bool has_violation = !reason.empty();
+  for (const Check& check : checks) {
+    if (check.subject == Check::Subject::expectation)
+      reason += expectation_reason(check, has_violation && check.figure.starts_with("violated"), gives_hints);
+    else if (check.subject == Check::Subject::harm)
+      reason += has_told_damage ? "" : harm_reason(check, result);
+    else if (verdict == Verdict::undecided && !check.is_detail)
+      reason += fmt::format("{}: {}\n", check.name, check.figure);
+  }
+  return reason.empty() ? objection_of(result) : reason;
 }
 
 std::int64_t Grade::points() const {

@@ -20,7 +20,7 @@
 
 namespace orrery::exercise {
 
-// Why a run did not hold. The first line is a summary.
+// Why a run earns no points; empty if it does. The first line is a summary.
 std::string failure_reason(const RunResult& result, bool gives_hints);
 
 struct StageGrade {

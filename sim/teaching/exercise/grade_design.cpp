@@ -97,7 +97,7 @@ class DesignRunner final : public StageRunner {
                           "the run had too many events");
     const Loaded& stage = loaded(run.stage);
     const std::string summary = challenge::summary_of(*stage.rules, design_, *stage.scenario, *result);
-    if (verdict_of(*result) == Verdict::held) return StageGrade{.stage = &run.stage, .summary = summary};
+    if (challenge::earns_points(*result)) return StageGrade{.stage = &run.stage, .summary = summary};
     StageGrade one = failed_stage(run.stage, fmt::format("{}\n{}", summary, failure_reason(*result, false)), {});
     one.example = fuzz::Shrunk{.scenario = stage.text, .seed = run.seed};
     return one;
@@ -109,7 +109,7 @@ class DesignRunner final : public StageRunner {
     const Loaded& stage = loaded(*failed.stage);
     const auto result = launch([&] { return run_bounded(*stage.scenario, failed.example->seed, RunDetail::findings); });
     failed.cause = "the cause is not known";
-    if (!result || verdict_of(*result) == Verdict::held) return;
+    if (!result || challenge::earns_points(*result)) return;
     challenge::Failure failure = challenge::failure_of(*stage.rules, design_, *stage.scenario, *result);
     failed.reason.insert(failed.reason.find('\n'), "\n" + failure.why);
     failed.why = std::move(failure.why);

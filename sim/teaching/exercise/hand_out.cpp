@@ -81,7 +81,7 @@ tl::expected<std::vector<fs::path>, std::string> files_of(const Exercise& exerci
 }
 
 tl::expected<HandedOut, std::string> write_sources(const Exercise& exercise, const Sources& sources,
-                                                   output::OutputFolder& out) {
+                                                   const Files& replaced, output::OutputFolder& out) {
   HandedOut handed;
   for (const fs::path& name : files_of(exercise).value_or(std::vector<fs::path>()))
     if (!name.has_parent_path() && !sources.contains(name) &&
@@ -89,7 +89,10 @@ tl::expected<HandedOut, std::string> write_sources(const Exercise& exercise, con
       handed.withheld.push_back(name);
   if (const auto checked = out.check(); !checked) return tl::unexpected(checked.error());
   for (const auto& [name, source] : sources) {
-    out.copy(name, source);
+    if (const auto text = replaced.find(name); text != replaced.end())
+      out.add(name, text->second);
+    else
+      out.copy(name, source);
     handed.written.push_back(name);
   }
   return out.commit().map([&] { return handed; });
@@ -153,8 +156,12 @@ tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const fs
     sources.erase(part.skeleton);
     sources[part.file] = exercise.folder / part.skeleton;
   }
+  // The student's own runs must get the grader's verdict.
+  Files marked;
+  for (const Stage& stage : exercise.stages)
+    if (stage.text.text != stage.written) marked[stage.file] = stage.text.text;
   output::OutputFolder out(folder);
-  return write_sources(exercise, sources, out);
+  return write_sources(exercise, sources, marked, out);
 }
 
 tl::expected<HandedOut, std::string> freeze(const Exercise& exercise, const fs::path& folder) {
@@ -167,7 +174,7 @@ tl::expected<HandedOut, std::string> freeze(const Exercise& exercise, const fs::
   out.add(kFrozenFile, frozen_file_text(frozen));
   return public_sources(exercise).and_then([&](Sources sources) {
     sources.erase(kFrozenFile);
-    return write_sources(exercise, sources, out);
+    return write_sources(exercise, sources, {}, out);
   });
 }
 

@@ -69,13 +69,19 @@ std::string challenge_definition(const challenge::Challenge& challenge) {
   return canonical_yaml(root);
 }
 
+std::string stage_definition(const Stage& stage) {
+  std::string text = without_returns(stage.written);
+  if (text.ends_with(kStageMark)) text.resize(text.size() - kStageMark.size());
+  return text;
+}
+
 tl::expected<std::string, std::string> graded_definition(const Exercise& exercise) {
   if (exercise.challenge) return challenge_definition(*exercise.challenge);
   std::string text;
   for (const Part& part : exercise.parts) text += fmt::format("group {} {}\n", part.group, part.file);
   for (const Stage& stage : exercise.stages) {
     text += fmt::format("stage {} {} {} {}\n", stage.id, stage.points, experiment::seeds_text(stage.seeds),
-                        short_digest(without_returns(stage.text.text)));
+                        short_digest(stage_definition(stage)));
     experiment::InputRecorder recorder;
     load_scenario_text(stage.text);
     const auto inputs = recorder.take();

@@ -1,6 +1,7 @@
 #include "teaching/exercise/wrong_request.h"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <tuple>
 
@@ -118,9 +119,12 @@ class RequestTrails final : public Sink {
 struct MissedBound {
   const MetricQuery& query;
   bool is_exceeded;
+  bool is_for_successes;
 
   bool measures(NodeId node) const { return std::ranges::count(query.nodes, node) > 0; }
   bool counts(NodeId node, Instant time) const { return measures(node) && query.window.contains(time); }
+  // A request belongs to the period in which it began.
+  bool counts(const RequestTrail& trail) const { return counts(trail.ended.node, trail.invoked.time); }
 };
 
 // What a request contributed to a missed bound. The first of the highest weight is named.
@@ -138,25 +142,33 @@ std::string request_outcome(const RequestTrail& trail) {
 }
 
 RequestEvidence success_evidence(const RequestTrail& trail, const MissedBound& bound) {
-  if (!bound.counts(trail.ended.node, trail.end()) || trail.is_ok() != bound.is_exceeded) return {};
+  if (!bound.counts(trail) || trail.is_ok() != bound.is_exceeded) return {};
   return {request_outcome(trail)};
 }
 
 // The request that waited longest within the window.
 RequestEvidence progress_evidence(const RequestTrail& trail, const MissedBound& bound) {
-  if (bound.is_exceeded) return success_evidence(trail, bound);
+  if (bound.is_exceeded) {
+    const bool is_rate = bound.query.metric->unit == MetricUnit::rate;
+    const bool counts = is_rate ? bound.counts(trail.ended.node, trail.end()) : bound.counts(trail);
+    return {counts && trail.is_ok() ? request_outcome(trail) : ""};
+  }
   const Duration waited = bound.query.window.overlap(trail.invoked.time, trail.end());
   if (!bound.measures(trail.invoked.node) || waited == Duration()) return {};
   return {request_outcome(trail), waited.nanoseconds()};
 }
 
 RequestEvidence latency_evidence(const RequestTrail& trail, const MissedBound& bound) {
-  if (!bound.counts(trail.ended.node, trail.end()) || !trail.is_ok()) return {};
+  if (!bound.counts(trail)) return {};
+  // A failed request is the slowest of all.
+  if (!trail.is_ok())
+    return {bound.is_exceeded && !bound.is_for_successes ? request_outcome(trail) : "",
+            std::numeric_limits<std::int64_t>::max()};
   return {request_outcome(trail), (trail.end() - trail.invoked.time).nanoseconds() * (bound.is_exceeded ? 1 : -1)};
 }
 
 RequestEvidence staleness_evidence(const RequestTrail& trail, const MissedBound& bound) {
-  if (!bound.is_exceeded || !bound.counts(trail.ended.node, trail.end()) || trail.staleness == Duration()) return {};
+  if (!bound.is_exceeded || !bound.counts(trail) || trail.staleness == Duration()) return {};
   return {fmt::format("returned version {}, which was {} out of date", trail.ended.b, to_text(trail.staleness)),
           trail.staleness.nanoseconds()};
 }
@@ -255,9 +267,10 @@ tl::expected<RunResult, std::string> run_naming_requests(const Scenario& scenari
     Finding& finding = result->expectations[position].finding;
     if (finding.verdict != Verdict::failed) continue;
     const auto& most = expectation->is ? expectation->is : expectation->at_most;
-    const bool is_exceeded =
-        most && !is_at_most(metrics.figure(i).value_or(0), read_bound(queries[i].metric->unit, *most));
-    add_request_example(finding, *expectation, *rule, {queries[i], is_exceeded}, trails);
+    const std::optional<FigureRange> range = finding.numbers ? finding.numbers->range : std::nullopt;
+    const double figure = range ? range->low : metrics.figure(i).value_or(0);
+    const bool is_exceeded = most && !is_at_most(figure, read_bound(queries[i].metric->unit, *most));
+    add_request_example(finding, *expectation, *rule, {queries[i], is_exceeded, expectation->is_for_successes}, trails);
   }
   return result;
 }
