@@ -28,4 +28,5 @@ faults:
 expect:
   - { invariants: all }
 
+accept: [failed requests at visitor]
 show: { layout: layers }

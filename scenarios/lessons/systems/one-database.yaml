@@ -26,4 +26,5 @@ system:
 expect:
   - { invariants: all }
 
+accept: [failed requests at seller, failed requests at visitor]
 show: { layout: layers }

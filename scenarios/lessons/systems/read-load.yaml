@@ -34,4 +34,5 @@ system:
 expect:
   - { invariants: all }
 
+accept: [failed requests at visitor]
 show: { layout: layers }

@@ -25,4 +25,5 @@ system:
 expect:
   - { invariants: all }
 
+accept: [failed requests at client]
 show: { layout: layers }

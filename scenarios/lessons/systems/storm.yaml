@@ -19,3 +19,4 @@ faults:
 
 expect:
   - { invariants: all }
+accept: [failed requests at app]

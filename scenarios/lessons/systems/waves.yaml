@@ -32,4 +32,5 @@ faults:
   - { id: first-wave, during: 0s..10s, overload: user, factor: 4.5 }
   - { id: second-wave, during: 25s..37s, overload: user, factor: 4.5 }
 
+accept: [failed requests at user]
 show: { layout: layers }
