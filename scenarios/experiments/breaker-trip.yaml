@@ -34,3 +34,4 @@ expect:
   - { metric: errors, of: backend, is: 50 }
   - { metric: requests, of: backend, is: 150 }
   - { event: breaker_opened, of: caller, is: 1 }
+accept: [failed requests at caller]

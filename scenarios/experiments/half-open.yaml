@@ -36,3 +36,4 @@ knobs:
 expect:
   - { invariants: all }
   - { event: breaker_probing, of: caller, at_least: 200 }
+accept: [failed requests at caller]

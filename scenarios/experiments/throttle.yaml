@@ -34,3 +34,4 @@ expect:
   - { metric: arrival_rate, of: backend, during: 150s..240s, at_least: 194/s, at_most: 206/s }
 
 show: { claim: arrival_rate of backend }
+accept: [failed requests at user]

@@ -7,7 +7,6 @@ story: >
   with two backends are invalid, because the fault slows down the third.
 scenario: ambassador/slow-replica
 variant: per-try
-judged: false  # the scenario's expectations are for its own settings
 vary:
   - system.backend.count: 2 to 8 by 1
   - system.backend.workers: 1 to 8 by 1

@@ -16,6 +16,7 @@
 #include "experiment/tuning/tuning.h"
 #include "kit/histogram.h"
 #include "kit/metric.h"
+#include "run/verdict.h"
 #include "scenario/scenario.h"
 
 namespace orrery::experiment {
@@ -86,7 +87,8 @@ inline constexpr std::string_view kAllInvariants = "all";
 struct Condition {
   std::size_t measure = 0;  // this and the bounds are unused with `invariants`
   std::optional<double> at_least = {}, at_most = {};
-  std::string invariants = {};  // a name or kAllInvariants
+  std::string invariants = {};   // a name or kAllInvariants
+  bool counts_failures = false;  // as too slow; only for a latency without `for successes`
 
   bool is_of_invariants() const { return !invariants.empty(); }
 };
@@ -110,6 +112,7 @@ struct Experiment {
   std::vector<std::string> notes = {};  // what the user may not expect about this plan, one line each
   std::vector<Condition> target = {};
   std::string find = {};                // "largest" or "smallest" if a search has chosen the levels
+  std::size_t searched = 0;             // the factor whose values that search has chosen
   std::string recorded_by = {};         // of reopened results: the version of Orrery that made their runs
   Tuning tuning = {};
 
@@ -129,6 +132,14 @@ struct Diagnosis {
   static constexpr std::string_view kViolations = "violations";     // the subject is an invariant
   // What the unanswered requests could add to a measure, at least and at most. The first can be negative.
   static constexpr std::string_view kUnansweredLow = "unanswered_low", kUnansweredHigh = "unanswered_high";
+  // The same if each failed request also counts as too slow. Both can be infinite.
+  static constexpr std::string_view kFailuresLow = "with_failures_low", kFailuresHigh = "with_failures_high";
+  // The subject of these is a HarmName.
+  static constexpr std::string_view kUnaccepted = "unaccepted", kAccepted = "accepted";
+  // A run with an outage depends on the target. The subject is allowance_text() of the batch that judged it.
+  static constexpr std::string_view kAllowance = "allowance";
+  // If the target allows an outage: the value of `accept` that gives a single run the same verdict.
+  static constexpr std::string_view kEquivalentAccept = "equivalent_accept";
   std::string kind, subject;
   double value = 0;
   std::uint64_t seed = 0;  // set when it is read from a store
@@ -136,11 +147,12 @@ struct Diagnosis {
 
 // One run: a level at a seed.
 struct Trial {
-  // The first three are the verdicts of a run that came to its end.
+  // The first four are the verdicts of a run that came to its end.
   enum class Outcome : std::uint8_t {
     held,
     failed,
     undecided,
+    unchecked,
     refused,  // a mistake of the scenario's that only this run could see, such as a fault that hits nothing
     stopped,  // it took more time or memory than it was given
     died,     // a bug in Orrery
@@ -156,6 +168,10 @@ struct Trial {
   std::map<std::size_t, std::vector<HistogramBucket>> histograms = {};  // by measure
 };
 std::string_view outcome_text(Trial::Outcome outcome);
-constexpr bool has_ended(Trial::Outcome outcome) { return outcome <= Trial::Outcome::undecided; }
+constexpr bool has_ended(Trial::Outcome outcome) { return outcome <= Trial::Outcome::unchecked; }
+// An aborted run is undecided.
+Verdict outcome_verdict(Trial::Outcome outcome);
+// Why a run was aborted, from the error that it printed: one clause, without a place in a file.
+std::string abort_reason(std::string_view error);
 
 }  // namespace orrery::experiment

@@ -6,10 +6,12 @@
 
 #include <fmt/format.h>
 
+#include "experiment/allowance.h"
 #include "experiment/analysis/drift.h"
 #include "experiment/analysis/invariant_runs.h"
 #include "patterns/registry.h"
 #include "run/bottleneck.h"
+#include "run/checks.h"
 #include "run/harm_tally.h"
 #include "run/measure_queries.h"
 #include "run/metrics.h"
@@ -39,44 +41,32 @@ void shorten(RunResult& result) {
   result.topics.clear();
   result.compared.clear();
   result.story.clear();
-  std::erase_if(result.expectations,
-                [](const ExpectationFinding& found) { return found.finding.verdict == Verdict::held; });
   for (InvariantFinding& invariant : result.invariants) {
     invariant.claim.clear();
-    if (!invariant.breach_is_expected) continue;
-    invariant.breaches.clear();
-    invariant.doubts.clear();
-    invariant.doubt_count = 0;
+    if (invariant.breach_is_expected) invariant.breaches.clear();
   }
 }
 
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
 
-// "; db acknowledges before ...", if the violation is a loss or a difference that the ledger can explain.
-std::string setting_behind(const DataReport& data, const InvariantFinding::Breach& breach) {
+// "; db acknowledges before ...", if the objection quotes a loss or a difference that the ledger can explain.
+std::string setting_behind(const DataReport& data, const std::string& objection) {
   for (const DataAccount& account : data.accounts) {
     for (const DataIncident& loss : account.losses)
-      if (!loss.setting.empty() && breach.text.ends_with(loss.text)) return "; " + loss.setting;
+      if (!loss.setting.empty() && objection.ends_with(loss.text)) return "; " + loss.setting;
     for (const DataAnomaly& difference : account.differences)
-      if (breach.text.ends_with(difference.text)) return "; " + difference.setting;
+      if (objection.ends_with(difference.text)) return "; " + difference.setting;
   }
   return {};
 }
 
-// The first thing that did not hold.
-std::string objection_of(const RunResult& result, Verdict verdict) {
+// A program's failure ends the run, so it comes before the checks that fail for that reason.
+std::string failure_reason(const RunResult& result) {
   if (const std::optional<ProgramFailure>& failure = result.program_failure)
     return fmt::format("{} in {} at {}: {}", kProgramInvariant, failure->node, to_text(failure->time),
                        failure->summary);
-  for (const InvariantFinding& invariant : result.invariants) {
-    const auto& breaches = verdict == Verdict::failed ? invariant.breaches : invariant.doubts;
-    if (!breaches.empty())
-      return fmt::format("{}: {}{}", invariant.name, first_line(breaches.front().text),
-                         setting_behind(result.data, breaches.front()));
-  }
-  for (const ExpectationFinding& found : result.expectations)
-    if (found.finding.verdict == verdict) return fmt::format("{}: {}", found.claim, found.finding.figure);
-  return {};
+  const std::string objection = objection_of(result);
+  return objection.empty() ? "" : first_line(objection) + setting_behind(result.data, objection);
 }
 
 Trial::Outcome outcome_of(Verdict verdict) {
@@ -84,6 +74,7 @@ Trial::Outcome outcome_of(Verdict verdict) {
     case Verdict::held: return Trial::Outcome::held;
     case Verdict::failed: return Trial::Outcome::failed;
     case Verdict::undecided: return Trial::Outcome::undecided;
+    case Verdict::unchecked: return Trial::Outcome::unchecked;
   }
   return Trial::Outcome::died;
 }
@@ -94,10 +85,41 @@ Trial::Outcome outcome_of(const RunError& error) {
   return error.kind == RunError::Kind::input && !lacks_memory ? Trial::Outcome::refused : Trial::Outcome::stopped;
 }
 
-tl::expected<RunResult, std::string> run_judged(const Scenario& scenario, const Outline& outline, RunRequest request) {
+tl::expected<RunResult, std::string> run_judged(const Experiment& experiment, const Scenario& scenario,
+                                                const Outline& outline, RunRequest request) {
   request.outline = &outline;
   request.detail = RunDetail::outline;
-  return run_scenario(scenario, request);
+  std::optional<Allowance> allowance;
+  if (!allowance_text(experiment).empty())
+    if (const auto plan = plan_faults(scenario, request.seed))
+      request.sinks.push_back(&allowance.emplace(experiment, scenario, plan->times).sink());
+  auto result = run_scenario(scenario, request);
+  if (result && allowance) allowance->apply(*result);
+  return result;
+}
+
+void add_harm_names(Trial& trial, const Experiment& experiment, const RunResult& result) {
+  const auto add = [&](std::string_view kind, const std::string& subject) {
+    trial.diagnoses.push_back({std::string(kind), subject, 1});
+  };
+  for (const HarmName& name : unaccepted_harms(result)) add(Diagnosis::kUnaccepted, name.text());
+  for (const HarmName& name : accepted_harms(result)) add(Diagnosis::kAccepted, name.text());
+  const auto is_outage = [](const RunHarm& one) { return one.name.harm == SevereHarm::failed_requests; };
+  if (std::ranges::any_of(result.harms, is_outage)) add(Diagnosis::kAllowance, allowance_text(experiment));
+  if (result.accepted.size() <= experiment.levels[trial.level].scenario.accepted.size()) return;
+  const std::string line = accept_line(result.accepted);
+  add(Diagnosis::kEquivalentAccept, line.substr(line.find('[')));
+}
+
+// What the requests that a figure leaves out could add to it.
+void add_range(Trial& trial, const Measure& measure, const MetricFinding& found, bool counts_failures) {
+  const std::optional<FigureRange>& range = counts_failures ? found.range_with_failures : found.range;
+  if (!range || !found.figure) return;
+  trial.diagnoses.push_back({std::string(counts_failures ? Diagnosis::kFailuresLow : Diagnosis::kUnansweredLow),
+                             measure.text, range->low - *found.figure});
+  if (range->high > *found.figure)
+    trial.diagnoses.push_back({std::string(counts_failures ? Diagnosis::kFailuresHigh : Diagnosis::kUnansweredHigh),
+                               measure.text, range->high - *found.figure});
 }
 
 // Nothing but the figures that are asked for.
@@ -153,7 +175,8 @@ RunBody trial_body(const Experiment& experiment, std::size_t level, std::uint64_
     RunRequest request;
     request.seed = seed;
     request.replays_programs = seed == experiment.seeds[0];
-    auto result = (experiment.is_judged ? run_judged : run_measured)(scenario, outline, request);
+    auto result = experiment.is_judged ? run_judged(experiment, scenario, outline, request)
+                                       : run_measured(scenario, outline, request);
     if (result) shorten(*result);
     return result;
   };
@@ -166,12 +189,12 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
   trial.seed = seed;
   if (!result) {
     trial.outcome = outcome_of(result.error());
-    trial.why = first_line(result.error().text);
+    trial.why = abort_reason(result.error().text);
     return trial;
   }
-  const Verdict verdict = verdict_of(*result);
-  trial.outcome = outcome_of(verdict);
-  trial.why = objection_of(*result, verdict);
+  trial.outcome = outcome_of(verdict_of(*result));
+  trial.why = failure_reason(*result);
+  add_harm_names(trial, experiment, *result);
   trial.fingerprint = result->fingerprint;
   trial.records = result->records;
   const auto diagnose = [&](std::string_view kind, const std::string& subject, double value) {
@@ -187,11 +210,7 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
   for (const Measure& measure : experiment.measures) {
     if (trial.figures.size() < experiment.scalar_measures())
       diagnose(Diagnosis::kLeftOut, measure.text, told->left_out);
-    if (told->range && told->figure) {
-      trial.diagnoses.push_back(
-          {std::string(Diagnosis::kUnansweredLow), measure.text, told->range->low - *told->figure});
-      diagnose(Diagnosis::kUnansweredHigh, measure.text, told->range->high - *told->figure);
-    }
+    for (const bool counts_failures : {false, true}) add_range(trial, measure, *told, counts_failures);
     if (measure.has_histogram())
       trial.histograms[trial.figures.size()] =
           told->figure && !result->program_failure ? told->buckets : std::vector<HistogramBucket>();
@@ -201,7 +220,7 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
     trial.figures.push_back(figure);
   }
   add_drift(trial, experiment, *result);
-  for (const InvariantFinding& invariant : result->invariants) add_invariant_state(trial, invariant);
+  if (experiment.is_judged) add_invariant_states(trial, *result);
   return trial;
 }
 

@@ -5,7 +5,7 @@ orrery_tests(experiment
 
 add_library(nfs_flock MODULE nfs_flock.cpp)
 foreach(name answers capacity charts factors first_sentence histograms language links nfs report slurm statsmodels
-             steady store tuning tuning_quality studies)
+             steady store tuning tuning_quality studies verdicts)
   orrery_python_test("experiment: ${name}" ${name}_test.py
     ENVIRONMENT ORRERY_NFS_FLOCK=$<TARGET_FILE:nfs_flock>)
 endforeach()

@@ -88,7 +88,7 @@ class CapacityTest(BatchTest):
     def test_overload_qualifies_the_figures(self):
         file = self.queue(20, 130, 1, "500ms")
         self.assertAlmostEqual(self.json("run", file)["runs"][0]["load"]["growing_queues"]["server"], 30, delta=10)
-        text = " ".join(self.orrery("run", file).stdout.split())
+        text = " ".join(self.orrery("run", file, codes=(1,)).stdout.split())
         self.assertIn("server was saturated", text)
         self.assertRegex(text, r"ms \(without the \d\d% that failed\)")
         text = " ".join(self.batch("--vary", "system.user.arrivals.rate=50/s,130/s").stdout.split())
@@ -108,7 +108,7 @@ class CapacityTest(BatchTest):
         target = ("--target", "metric: latency, stat: p99, at_most: 1s")
         for words, *arguments in (
                 ("needs a target", "--find", "largest", "--vary", "system.server.workers=1,2"),
-                ("exactly one varied setting", "--find", "largest", *target),
+                ("rising numbers", "--find", "largest", *target),
                 ("rising numbers", "--find", "largest", *target, "--vary", "system.server.workers=2,1"),
                 ("needs either", "--target", "metric: latency"),
                 ("unknown key", "--target", "metric: latency, below: 1s"),

@@ -24,7 +24,7 @@ class Histograms(BatchTest):
             self.orrery("rerun", "r", "--seed", seed, "--trace=run.orrery", "-q")
             exact = [took for took, in self.sql("run.orrery", """
                 SELECT took FROM operations JOIN names ON names.id = operations.name
-                WHERE names.text = 'get' AND outcome = 'ok' AND began + took >= 200e6 ORDER BY took""")]
+                WHERE names.text = 'get' AND outcome = 'ok' AND began >= 200e6 ORDER BY took""")]
             buckets = self.sql(DATABASE, f"SELECT low, high, count FROM histograms WHERE seed = {seed} ORDER BY low")
             bounds = [(low, high) for low, high, count in buckets for _ in range(count)]
             self.assertGreater(len(exact), 1000)

@@ -26,6 +26,7 @@ system:
   stock: { kind: service }
 faults:
   - { id: stall, at: 1s, pause: api-1, for: 200ms }
+accept: [failed requests at user]
 """
 STORE = """orrery: 1
 title: A failover of a database
@@ -91,7 +92,7 @@ def random_condition(draw):
 class Words(LanguageTest):
     def test_words_are_a_target_and_an_expectation(self):
         for bound, code in (("200ms", 0), ("1ms", 1)):
-            words = f"p99 latency of user <= {bound}"
+            words = f"p99 latency of user <= {bound} for successes"
             self.batch("api.yaml", "--target", words, "--require-target", codes=(code,))
             self.write("e.experiment.yaml", f"experiment: 1\nscenario: api.yaml\ntarget:\n  - {words}\n")
             self.batch("e.experiment.yaml", "--require-target", codes=(code,))
@@ -121,7 +122,7 @@ class Words(LanguageTest):
 
     def test_a_target_can_name_a_measure_and_bound_a_quotient(self):
         self.batch("api.yaml", "--measure", "success rate of user", "--measure", "p99 latency of user as tail",
-                   "--target", "tail <= 1s", "--target", "success_rate of user >= 1%",
+                   "--target", "tail <= 1s for successes", "--target", "success_rate of user >= 1%",
                    "--target", "requests of stock per operations of user <= 0.1 as fan-out")
         self.assertEqual(self.column("summary", "label"), ["success_rate of user", "tail", "fan-out"])
         self.assertEqual(self.column("conditions", "met"), ["yes", "yes", "no"])
@@ -151,7 +152,7 @@ class Invariants(LanguageTest):
                              ("nothing-lost holds", "nothing-lost holds")):
             gate = ("--target", target, "--require-target", "--junit", "r.xml")
             self.batch("store.yaml", *gate, codes=(1,))
-            self.assertEqual(self.failures(), [(f"target: {name}", "nothing-lost is violated in 2 of 2 runs")])
+            self.assertIn((f"target: {name}", "nothing-lost is violated in 2 of 2 runs"), self.failures())
             self.batch("store.yaml", *gate, "--set", "system.db.commit=synchronous")
             self.assertEqual(self.failures(), [])
 
@@ -165,11 +166,9 @@ class Invariants(LanguageTest):
         self.assertEqual([float(mean) for mean in self.column("conditions", "finite_mean")], [sum(violations) / 2, 0])
 
     def test_a_loss_that_no_client_notices_misses_the_target(self):
-        self.orrery("run", "store.yaml", "--seed", 2)
         self.batch("store.yaml", seeds=2)
-        for ending in ("", "expect:\n", "expect: none\n", "expect: []\n", "expect:\n- retries >= 0\nseed: 1"):
-            self.write("store.yaml", STORE + ending)
-            self.batch("store.yaml", "--target", "invariants hold", "--require-target", seeds=2, codes=(1,))
+        reused = self.batch("store.yaml", "--target", "invariants hold", "--require-target", seeds=2, codes=(1,))
+        self.assertNotIn("not reused", reused.stderr)
         self.assertIn("nothing-lost", self.orrery("rerun", "r", "--seed", 2, codes=(1,)).stdout)
 
     def test_a_violation_that_the_scenario_expects_misses_the_target(self):
@@ -178,7 +177,8 @@ class Invariants(LanguageTest):
         self.batch("shown.yaml", "--target", "invariants hold", "--require-target", codes=(1,))
 
     def test_an_invariant_that_no_run_exercises_is_undecided(self):
-        self.batch("store.yaml", "--target", "linearizability holds", "--require-target", codes=(4,))
+        self.batch("store.yaml", "--target", "linearizability holds", "--require-target", "--set",
+                   "accept=[lost writes]", codes=(4,))
 
     @suite.slow
     def test_a_search_and_a_tuning_respect_them(self):
@@ -196,8 +196,6 @@ class Invariants(LanguageTest):
                               ("nothing-lost is violated", "only require that invariants hold"),
                               ("{ invariants: all, of: db }", "'of' cannot be used")):
             self.assertRegex(self.refusal("--target", target, what="store.yaml"), f"^--target: error: .*{error}")
-        self.write("e.experiment.yaml", "experiment: 1\nscenario: store.yaml\njudged: false\ntarget: [invariants hold]")
-        self.assertIn("e.experiment.yaml:4:10: error: with `judged: false`", self.refusal(what="e.experiment.yaml"))
 
 
 class Ranges(LanguageTest):

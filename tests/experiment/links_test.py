@@ -83,8 +83,8 @@ class LinksTest(BatchTest):
         load = self.json("run", file)["runs"][0]["load"]
         self.assertEqual((load["busiest"], load["link"]), ("api", "office -> cloud"))
         self.assertAlmostEqual(load["link_utilisation"], 0.6, delta=0.002)
-        self.assertIn("link office -> cloud is the bottleneck, 100% utilised",
-                      self.orrery("run", self.office(arrivals="constant rate=120/s"), "--metrics").stdout)
+        done = self.orrery("run", self.office(arrivals="constant rate=120/s"), "--metrics", codes=(1,))
+        self.assertRegex(done.stdout, r"link office -> cloud is the bottleneck, 99\.9+% utilised")
 
     def test_a_batch_names_the_link_that_saturates(self):
         self.office()

@@ -44,10 +44,11 @@ class SteadyTest(BatchTest):
             self.queue(*(f"{metric} of {operation} of {nodes}" for metric in metrics), rate=draw.randint(10, 45),
                        timeout="40ms", more=f"warm_up: {warm_up}ms")
             run = self.run_of("q.yaml", "--seed", seed, "--trace", "q.orrery")
-            rows = self.sql("q.orrery", f"""SELECT took, outcome FROM operations o JOIN names n ON n.id = o.name
+            rows = self.sql("q.orrery", f"""SELECT took, outcome, began FROM operations o JOIN names n ON n.id = o.name
                 WHERE n.text = '{operation}' AND node <= {last} AND began + took >= {warm_up}e6 ORDER BY took""")
-            good = [took for took, outcome in rows if outcome == "ok"]
-            expected = (len(good) / len(rows), sum(good) / len(good), good[math.ceil(9 * len(good) / 10) - 1],
+            begun = [(took, outcome) for took, outcome, began in rows if began >= warm_up * 1e6]
+            good = [took for took, outcome in begun if outcome == "ok"]
+            expected = (len(good) / len(begun), sum(good) / len(good), good[math.ceil(9 * len(good) / 10) - 1],
                         len(rows) / (10 - warm_up / 1000))
             for told, wanted in zip(run["told"], expected, strict=True):
                 self.assertEqual(told["of"], f"{operation} of {nodes}")
@@ -127,7 +128,7 @@ faults: [{ at: 1s, partition: db-1 <-> db-2 }, { at: 2s, crash: db-1 }, { at: 3s
 
     def test_a_period_that_begins_with_a_fault_is_not_checked(self) -> None:
         self.queue("mean latency of user during 2s..10s", "mean latency of user during 3s..10s",
-                   more="faults: [{ at: 2s, slow: server, factor: 8 }]")
+                   more="faults: [{ at: 2s, slow: server, factor: 3 }]")
         (found,) = self.drift()
         self.assertEqual(found["measure"], "mean latency of user during 3s..10s")
 

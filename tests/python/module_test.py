@@ -231,7 +231,7 @@ class Harm(ModuleTest):
         "faults": [{"at": "1s", "partition": "db-1 <-> db", "for": "2s"}]}
 
     def test_a_run_names_its_failed_requests(self) -> None:
-        self.assertEqual(repr(orrery_sim.run(QUEUE)), "A queue, seed 1: held")
+        self.assertEqual(repr(orrery_sim.run(QUEUE)), "A queue, seed 1: unchecked")
         self.assertTrue(orrery_sim.run(QUEUE).findings.empty)
         run = orrery_sim.run(QUEUE, set={TIMEOUT: "10ms"})
         failed = round(run.value("operations of user") * (1 - run.value("success_rate of user")))
@@ -244,6 +244,22 @@ class Harm(ModuleTest):
         plain, asked = orrery_sim.run(QUEUE), orrery_sim.run(QUEUE, measures=measures)
         self.assertEqual([plain.value(measure) for measure in measures], asked.measures.value.tolist())
         self.assertRaisesRegex(KeyError, "p99 latency of user.*`measures`", plain.value, "p97 latency of user")
+
+    def test_unaccepted_harm_fails_a_run_and_a_gate(self) -> None:
+        outage = {"orrery": 1, "title": "An outage", "run_for": "2s", "faults": [{"at": "1s", "crash": "api"}],
+                  "system": {"api": {"kind": "service"}, "user": {"kind": "client", "arrivals": "constant rate=20/s",
+                                                                  "calls": {"api": {"timeout": "100ms"}}}}}
+        run = orrery_sim.run(outage)
+        self.assertEqual((run.verdict, run.harms[["name", "status"]].values.tolist()),
+                         ("failed", [["failed requests at user", "unaccepted"]]))
+        self.assertIn("not in the scenario's `accept`: failed requests at user", repr(run))
+        self.assertEqual(orrery_sim.run(outage | {"faults": []}).verdict, "unchecked")
+        gate = {"seeds": [1, 2], "target": "operations of user >= 1", "require_target": True}
+        with self.assertWarnsRegex(orrery_sim.OrreryWarning, "^2 of 2 runs have unaccepted failed requests at user"), \
+                self.assertRaisesRegex(orrery_sim.TargetError, r"accept: \[failed requests at user\]"):
+            orrery_sim.batch(outage, **gate)
+        accepted = orrery_sim.batch(outage | {"accept": ["failed requests at user"]}, **gate)
+        self.assertEqual(list(accepted.runs["outcome"]), ["held", "held"])
 
     def test_a_batch_warns_of_the_violations_of_its_own_runs(self) -> None:
         with self.assertWarnsRegex(orrery_sim.OrreryWarning, "^2 of 4 runs violate the invariant nothing-lost"):

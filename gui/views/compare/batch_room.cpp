@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 
 #include <QClipboard>
 #include <QComboBox>
@@ -57,11 +56,13 @@ QString outcomesText(const experiment::Experiment& experiment, const experiment:
   };
   if (const std::uint64_t planned = experiment.levels.size() * experiment.seeds.count(); summary.runs < planned)
     add(QObject::tr("Incomplete: %1 of %2 runs have finished."), summary.runs, planned, planned);
-  if (!summary.broken.empty())
-    add(QObject::tr("%1 of %2 runs were aborted and have no measurements."), summary.broken.size(), summary.runs, 0);
-  if (experiment.is_judged)
-    add(QObject::tr("%1 of %2 runs met all expectations and invariants."),
-        std::accumulate(summary.held.begin(), summary.held.end(), std::size_t{0}), summary.runs, summary.runs);
+  const auto say = [&](const std::string& sentences, bool isGood) {
+    const QString text = qt(sentences).toHtmlEscaped(), red = Look::instance().of(Tone::failing).name();
+    html += isGood ? u' ' + text : QStringLiteral(" <b style='color:%1'>%2</b>").arg(red, text);
+  };
+  if (!summary.broken.empty()) say(experiment::aborted_text(experiment, summary), false);
+  if (experiment.is_judged || !summary.verdicts.all_pass())
+    say(experiment::verdicts_text(experiment, summary) + ".", summary.verdicts.all_pass());
   if (const auto published = experiment::compare(experiment, summary); !published.empty())
     add(QObject::tr("%1 of %2 published values are met."),
         static_cast<std::size_t>(std::ranges::count_if(published, [](const auto& one) { return one.holds(); })),
@@ -392,6 +393,11 @@ void BatchRoom::choose(std::size_t level, std::uint64_t seed, bool isCompared) {
   const BatchResults& results = batch_.results();
   // The chart can be a moment behind a batch that has just been started again.
   if (level >= results.experiment.levels.size()) return;
+  for (const experiment::BrokenRun& one :
+       results.summary ? results.summary->broken : std::vector<experiment::BrokenRun>())
+    if (one.level == level && one.run.seed == seed)
+      return note_->tell(tr("The run with seed %1 has no measurements: %2.").arg(seed).arg(qt(one.run.why)), {},
+                         tr("✗ This run was aborted"));
   if (isCompared && results.summary)
     if (const auto& figures = results.summary->figures[measure()][level];
         figures.runs > 0 && figures.median_seed != seed)

@@ -38,7 +38,8 @@ FinishedRuns finished_so_far(const experiment::Experiment& experiment, const exp
 // With --json, standard output holds only the runs, which have been printed already.
 void report_partial(const BatchOptions& options, const std::string& opening, const std::string& results,
                     const experiment::BatchHarms& harms) {
-  if (!options.json) print(wrapped(opening, page().width, "") + results);
+  if (!options.json)
+    print(wrapped(opening, page().width, "") + results + "The batch is undecided, because it did not finish\n");
   write_partial_junit(options, harms);
 }
 
@@ -65,6 +66,7 @@ void report_interrupted_batch(const BatchOptions& options, const experiment::Exp
         fmt::format(". The figures cover the {} that every level has run", counted_noun(part.seeds.count(), "seed"));
   experiment::Summary summary = experiment::summarise(part, store);
   summary.harms = harms;
+  summary.is_partial = true;
   report_partial(options, opening + ".", batch_text(part, summary, {}, options.quiet, paint), harms);
 }
 

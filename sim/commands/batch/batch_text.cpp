@@ -1,7 +1,6 @@
 #include "commands/batch/batch_text.h"
 
 #include <algorithm>
-#include <numeric>
 
 #include <fmt/format.h>
 
@@ -12,7 +11,7 @@
 #include "experiment/analysis/effect_tables.h"
 #include "experiment/analysis/wording/phrases.h"
 #include "experiment/report/report.h"
-#include "input/input_report.h"
+#include "run/report_end.h"
 #include "run/text_table.h"
 #include "text/words.h"
 
@@ -74,21 +73,18 @@ std::string runs_text(const Experiment& experiment, const Summary& summary, cons
                           experiment::rerun_command(folder, experiment, runs[i].level, runs[i].run.seed));
     }
   };
-  if (!summary.broken.empty())
-    text += fmt::format("{} of {} runs were aborted and have no measurements\n", summary.broken.size(), summary.runs);
+  // Each run that is listed has its own reason.
+  if (const std::string aborted = experiment::aborted_text(experiment, summary); !aborted.empty())
+    text += wrapped(shown > 0 ? aborted.substr(0, aborted.find('.')) : aborted, page().width, "");
   list(summary.broken);
-  if (!experiment.is_judged) {
-    list(summary.failed);  // only a program can fail here
-    return text + "Invariants, failed requests and damage were not checked (judged: false)\n";
-  }
-  const std::size_t held = std::accumulate(summary.held.begin(), summary.held.end(), std::size_t{0});
-  const std::string runs = counted_noun(summary.runs, "run");
   const auto has_expectations = [](const auto& level) { return !level.scenario.expectations.empty(); };
-  if (experiment.recorded_by.empty() && std::ranges::none_of(experiment.levels, has_expectations))
-    text += fmt::format("{} of {} met all invariants; nothing else was expected\n", held, runs);
-  else
-    text += fmt::format("{} of {} met all expectations and invariants\n", held, runs);
+  const bool expects_nothing = experiment.is_judged && std::ranges::none_of(experiment.levels, has_expectations);
+  text += wrapped(
+      experiment::verdicts_text(experiment, summary) + (expects_nothing ? "; the scenario sets no expectations" : ""),
+      page().width, "");
   list(summary.failed);
+  // A search runs levels that are meant to fail.
+  if (experiment.find.empty() && !experiment.is_tuned()) text += accept_text(summary.harms.names(), Paint(false), page());
   return text;
 }
 
@@ -107,7 +103,7 @@ std::string failure_paragraph(const std::string& sentences, const Paint& paint) 
 }
 
 std::string violations_paragraph(const experiment::BatchHarms& harms, const Paint& paint) {
-  return failure_paragraph(harms.violations_text(), paint);
+  return failure_paragraph(harms.damage_text(), paint);
 }
 
 std::string finding_lines(const experiment::BatchHarms& harms, const Paint& paint) {
@@ -133,6 +129,8 @@ class BatchScreen {
     screen_.put({kViolations, 0}, violations_paragraph(summary_.harms, paint_));
     screen_.put({kFindings, 0}, finding_lines(summary_.harms, paint_));
     put_main_result();
+    // It is the answer of a search for several designs.
+    if (!experiment_.find.empty()) screen_.put({kLimits, 0}, terminal_table(limit_table(experiment_, summary_)));
     screen_.offer({kRuns, 0}, runs_text(experiment_, summary_, folder, 1));
     offer_conclusions(is_short ? 0 : kRowsForTables);
     if (!is_short) offer_tables();
@@ -155,6 +153,7 @@ class BatchScreen {
     kFindings,
     kCaveats,
     kGap,
+    kLimits,
     kOverview,
     kMeasures,
     kPublished,

@@ -72,9 +72,10 @@ inline void add_batch_question(Command& command, BatchOptions& options) {
                  "'{ invariants: all }'; may be repeated");
   command.choice(
       "--find", "largest|smallest", options.find, {"largest", "smallest"},
-      "Search the values of --vary for the largest or smallest that meets the target, instead of running them all");
+      "Search the numeric --vary with the most values for the largest or smallest that meets the target, instead of "
+      "running them all. Each combination of the other factors gets its own limit");
   command.flag("--require-target", options.requires_target,
-               "Fail unless every level, or the answer of a search, meets the target");
+               "Fail unless every level, or the answer of a search, meets the target and all its runs pass");
   add_junit(command, options.junit, "Write the target and the other checks to this JUnit XML file");
   command.option(
       "--minimise,--minimize", "MEASURE", options.minimise,

@@ -17,7 +17,7 @@ tl::expected<void, std::string> check_gate(const BatchOptions& options, const ex
 
 struct GateResult {
   ExitCode code = ExitCode::held;
-  std::string text = {};  // for the terminal, if a required target is not met, or is met despite violations
+  std::string text = {};  // for the terminal, if a required target is not met or a run does not pass
 };
 // Judges a finished batch, and writes the file of --junit.
 GateResult conclude_gate(const BatchOptions& options, const experiment::Experiment& experiment,

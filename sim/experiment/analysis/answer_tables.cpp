@@ -52,7 +52,6 @@ Answer condition_row(const Experiment& experiment, const Summary& summary, const
 }
 
 Answer limit_row(const Experiment& experiment, const Summary& summary, const TargetLimit& limit) {
-  constexpr const char* kResults[] = {"found", "all met", "none met", "start missed"};
   const Dimension& factor = experiment.factors[limit.factor];
   const NumericValues values = numeric_values(factor.values, factor.path).value_or(NumericValues());
   const auto number = [&](std::optional<std::size_t> level) {
@@ -62,7 +61,7 @@ Answer limit_row(const Experiment& experiment, const Summary& summary, const Tar
   return with_busiest({{"path", factor.path},
                        {"other_factors", limit.others},
                        {"find", has_direction ? Answer(limit.is_largest ? "largest" : "smallest") : Answer()},
-                       {"result", kResults[static_cast<std::size_t>(limit.result)]},
+                       {"result", limit_result_text(limit.result)},
                        {"level", limit.last_met ? Answer(experiment.levels[*limit.last_met].name) : Answer()},
                        {"value", number(limit.last_met)},
                        {"limit_low", number(limit.low)},

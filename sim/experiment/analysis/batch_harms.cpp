@@ -20,7 +20,12 @@ void BatchHarms::add(const Experiment& experiment, const Store& store) {
     runs_ += ended;
     tally_.add_runs(part, ended);
     std::set<std::uint64_t> violating;
-    for (const Diagnosis& one : store.diagnoses(level, experiment.seeds)) {
+    const std::vector<Diagnosis> diagnoses = store.diagnoses(level, experiment.seeds);
+    add_stored_harms(names_, experiment.levels[level], diagnoses);
+    LevelDamage damage = unaccepted_damage(diagnoses);
+    damage_.runs += damage.runs;
+    damage_.names.merge(damage.names);
+    for (const Diagnosis& one : diagnoses) {
       if (!is_harm_kind(one.kind)) continue;
       tally_.add(part, one.seed, {one.kind, one.subject, one.value});
       if (one.kind != Diagnosis::kViolations) continue;
@@ -31,10 +36,16 @@ void BatchHarms::add(const Experiment& experiment, const Store& store) {
   }
 }
 
-std::string BatchHarms::violations_text() const {
-  if (violated_.empty()) return {};
-  return fmt::format("{} violated in {} of {}: {}.", violated_.size() == 1 ? "An invariant was" : "Invariants were",
-                     violating_runs_, counted_noun(runs_, "run"), fmt::join(violated_, ", "));
+std::string BatchHarms::damage_text() const {
+  std::vector<std::string> sentences;
+  if (!violated_.empty())
+    sentences.push_back(fmt::format("{} violated in {} of {}: {}.",
+                                    violated_.size() == 1 ? "An invariant was" : "Invariants were", violating_runs_,
+                                    counted_noun(runs_, "run"), fmt::join(violated_, ", ")));
+  if (damage_.runs > violating_runs_)
+    sentences.push_back(fmt::format("There is unaccepted damage in {} of {}: {}.", damage_.runs,
+                                    counted_noun(runs_, "run"), damage_.text()));
+  return fmt::to_string(fmt::join(sentences, " "));
 }
 
 }  // namespace orrery::experiment

@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 
+#include "experiment/analysis/run_verdicts.h"
 #include "experiment/experiment.h"
 #include "experiment/storage/store.h"
 #include "run/harm_tally.h"
@@ -21,12 +22,16 @@ class BatchHarms {
   void add(const Experiment& experiment, const Store& store);
 
   const HarmTally& tally() const { return tally_; }
-  // "Invariants were violated in 5 of 5 runs: nothing-lost." Empty if there were only expected violations, or none.
-  std::string violations_text() const;
+  // "Invariants were violated in 5 of 5 runs: nothing-lost." Empty if all damage is accepted.
+  // Other unaccepted damage gets a sentence of the same form.
+  std::string damage_text() const;
+  const HarmNames& names() const { return names_; }
 
  private:
   HarmTally tally_;
   std::set<std::string> violated_;
+  HarmNames names_;
+  LevelDamage damage_;  // of all levels
   std::size_t runs_ = 0, violating_runs_ = 0;
 };
 

@@ -9,23 +9,28 @@
 #include "experiment/analysis/wording/phrases.h"
 #include "experiment/planning/factor_label.h"
 #include "experiment/planning/levels.h"
+#include "experiment/planning/measures.h"
 #include "experiment/planning/values.h"
 #include "run/bottleneck.h"
 #include "run/bounds.h"
 #include "run/metrics.h"
+#include "scenario/checks/group_checks.h"
+#include "text/percent.h"
 
 namespace orrery::experiment {
 
 namespace {
 
+constexpr std::string_view kFailedRequests = "failed requests";
+
 std::string bottleneck_text(const NamedGroup& busiest) {
-  return busiest.group.empty() ? "-" : fmt::format("{}, {:.0f}% utilised", busiest.group, 100 * busiest.mean);
+  return busiest.group.empty() ? "-" : fmt::format("{}, {} utilised", busiest.group, rounded_percent(busiest.mean));
 }
 
 std::string violated_names(const InvariantTally& tally) {
   std::vector<std::string_view> names;
   for (const auto& [name, runs] : tally)
-    if (runs.violated > 0) names.push_back(name);
+    if (runs.violated > 0 && name != kNoDamage) names.push_back(name);
   return names.empty() ? "-" : fmt::to_string(fmt::join(names, ", "));
 }
 
@@ -70,16 +75,17 @@ std::string limit_text(const Experiment& experiment, const Summary& summary, con
                   limit.is_largest ? "largest" : "smallest", factor.name, value(*limit.last_met),
                   limit.low ? value(*limit.low) : "below " + least, limit.high ? value(*limit.high) : "above " + most);
   if (const NamedGroup& busiest = summary.bottlenecks[*limit.first_missed]; !busiest.group.empty())
-    text += fmt::format(" {} {}: at {} it is {:.0f}% utilised.", busiest.group,
+    text += fmt::format(" {} {}: at {} it is {} utilised.", busiest.group,
                         busiest.mean >= kNearlySaturated ? "saturates first" : "is the busiest resource",
-                        value(*limit.first_missed), 100 * busiest.mean);
+                        value(*limit.first_missed), rounded_percent(busiest.mean));
   return text;
 }
 
 std::string limits_text(const Experiment& experiment, const Summary& summary) {
   constexpr std::size_t kLimitsMax = 8;
   const std::vector<TargetLimit> limits = limits_of(experiment, summary);
-  if (limits.size() > kLimitsMax) return {};
+  if (limits.size() > kLimitsMax)
+    return experiment.find.empty() ? "" : fmt::format(" limits.csv has the limits of the {} designs.", limits.size());
   std::string text;
   for (const TargetLimit& limit : limits)
     text += (limit.others.empty() ? " " : " With " + limit.others + ": ") + limit_text(experiment, summary, limit);
@@ -150,16 +156,19 @@ Attainment attainment_with(const Condition& condition, const LevelFigures& figur
 
 // Names the levels at which the measured mean does not explain the result.
 std::string unanswered_levels_text(const Experiment& experiment, const Summary& summary, const Condition& condition) {
-  std::vector<std::size_t> undecided, missed;
+  std::vector<std::size_t> undecided, missed, failing;
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     const LevelFigures& figures = summary.figures[condition.measure][level];
     const Attainment attainment = attainment_of_condition(condition, summary, level);
     if (attainment == Attainment::undecided) undecided.push_back(level);
     if (attainment <= Attainment::missed && attainment_with(condition, figures, 0, 0) >= Attainment::met)
-      missed.push_back(level);
+      (omitted_requests(condition, figures) == kFailedRequests ? failing : missed).push_back(level);
   }
   const std::string& name = experiment.measures[condition.measure].name;
   std::string text;
+  if (!failing.empty())
+    text += fmt::format(" Failed requests count as too slow, and break the bound on {}{}.", name,
+                        levels_text(experiment, failing));
   if (!missed.empty())
     text += fmt::format(" Unanswered requests break the bound on {}{}.", name, levels_text(experiment, missed));
   if (!undecided.empty())
@@ -186,13 +195,34 @@ std::string invariant_levels_text(const Experiment& experiment, const Summary& s
   return parts.empty() ? "" : fmt::format(" Invariants: {}.", fmt::join(parts, "; "));
 }
 
+std::string damaged_levels_text(const Experiment& experiment, const Summary& summary) {
+  std::vector<std::size_t> levels;
+  LevelDamage all;
+  for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
+    if (summary.damage[level].runs > 0) levels.push_back(level);
+    all.names.insert(summary.damage[level].names.begin(), summary.damage[level].names.end());
+  }
+  if (levels.empty()) return {};
+  return fmt::format(" Unaccepted damage misses any target{}: {}.", levels_text(experiment, levels), all.text());
+}
+
 }  // namespace
+
+FigureRange omitted_range(const Condition& condition, const LevelFigures& figures) {
+  const double low = condition.counts_failures ? figures.failures_low : figures.unanswered_low;
+  return {low, std::max(low, condition.counts_failures ? figures.failures_high : figures.unanswered_high)};
+}
+
+std::string_view omitted_requests(const Condition& condition, const LevelFigures& figures) {
+  const FigureRange range = omitted_range(condition, figures);
+  if (condition.is_of_invariants() || (range.low == 0 && range.high == 0)) return {};
+  return range.low > figures.unanswered_low ? kFailedRequests : "unanswered requests";
+}
 
 Attainment attainment_of_condition(const Condition& condition, const Summary& summary, std::size_t level) {
   const LevelFigures& figures = summary.figures[condition.measure][level];
-  if (!condition.is_of_invariants())
-    return attainment_with(condition, figures, figures.unanswered_low,
-                           std::max(figures.unanswered_low, figures.unanswered_high));
+  const FigureRange omitted = omitted_range(condition, figures);
+  if (!condition.is_of_invariants()) return attainment_with(condition, figures, omitted.low, omitted.high);
   // One violation proves the miss, so this result is never within noise.
   const Verdict verdict = invariants_verdict(summary.invariants[level], condition.invariants);
   if (verdict == Verdict::failed || figures.aborted > 0 || figures.total() == 0) return Attainment::surely_missed;
@@ -207,7 +237,9 @@ std::string invariants_result_text(const Condition& condition, const Summary& su
 }
 
 Attainment attainment_of(const Experiment& experiment, const Summary& summary, std::size_t level) {
-  Attainment worst = Attainment::surely_met;
+  if (experiment.target.empty()) return Attainment::surely_met;
+  if (summary.damage[level].runs > 0) return Attainment::surely_missed;
+  Attainment worst = summary.is_partial ? Attainment::undecided : Attainment::surely_met;
   for (const Condition& condition : experiment.target)
     worst = std::min(worst, attainment_of_condition(condition, summary, level));
   return worst;
@@ -233,7 +265,7 @@ std::vector<std::size_t> recommended_levels(const Experiment& experiment, const 
 
 std::vector<TargetLimit> limits_of(const Experiment& experiment, const Summary& summary) {
   std::vector<TargetLimit> limits;
-  for (std::size_t factor = 0; factor < experiment.factors.size() && limits.empty(); ++factor) {
+  for (std::size_t factor = experiment.searched; factor < experiment.factors.size() && limits.empty(); ++factor) {
     const auto numeric = numeric_values(experiment.factors[factor].values, experiment.factors[factor].path);
     if (!numeric || numeric->numbers.size() < 2) continue;
     std::map<std::string, std::size_t> positions;
@@ -259,12 +291,13 @@ std::string condition_text(const Experiment& experiment, const Condition& condit
   if (condition.is_of_invariants())
     return condition.invariants == kAllInvariants ? "all invariants hold" : condition.invariants + " holds";
   const Measure& measure = experiment.measures[condition.measure];
+  const std::string_view covered = omits_failures(measure) && !condition.counts_failures ? " for successes" : "";
   if (condition.at_least && condition.at_least == condition.at_most)
-    return fmt::format("{} exactly {}", measure.name, mean_text(measure.unit, *condition.at_least));
+    return fmt::format("{} exactly {}{}", measure.name, mean_text(measure.unit, *condition.at_least), covered);
   std::vector<std::string> bounds;
   if (condition.at_least) bounds.push_back("at least " + mean_text(measure.unit, *condition.at_least));
   if (condition.at_most) bounds.push_back("at most " + mean_text(measure.unit, *condition.at_most));
-  return fmt::format("{} {}", measure.name, fmt::join(bounds, " and "));
+  return fmt::format("{} {}{}", measure.name, fmt::join(bounds, " and "), covered);
 }
 
 std::string target_text(const Experiment& experiment, const Summary& summary) {
@@ -272,17 +305,52 @@ std::string target_text(const Experiment& experiment, const Summary& summary) {
   std::vector<std::string> conditions;
   conditions.reserve(experiment.target.size());
   for (const Condition& condition : experiment.target) conditions.push_back(condition_text(experiment, condition));
+  if (summary.is_partial)
+    return fmt::format("Target: {}. The batch has not finished, so no level is known to meet it.{}",
+                       fmt::join(conditions, ", and "), damaged_levels_text(experiment, summary));
   std::vector<std::size_t> met;
   for (const std::size_t level : recommended_levels(experiment, summary))
     if (attainment_of(experiment, summary, level) >= Attainment::met) met.push_back(level);
-  std::string lead, answer = limits_text(experiment, summary);
+  std::string answer = limits_text(experiment, summary);
+  std::string lead = compared_limits_text(experiment, limits_of(experiment, summary));
   if (experiment.find.empty() && experiment.levels.size() > 1)
-    lead = compared_limits_text(experiment, limits_of(experiment, summary)) + met_levels_text(experiment, summary, met);
+    lead += met_levels_text(experiment, summary, met);
   else if (answer.empty())
     answer = met.empty() ? " It is not met." : fmt::format(" It is met{}.", levels_text(experiment, met));
+  answer += damaged_levels_text(experiment, summary);
   for (const Condition& one : experiment.target)
     answer += (one.is_of_invariants() ? invariant_levels_text : unanswered_levels_text)(experiment, summary, one);
   return fmt::format("{}Target: {}.{}", lead, fmt::join(conditions, ", and "), answer);
+}
+
+TextTable limit_table(const Experiment& experiment, const Summary& summary) {
+  if (experiment.target.empty() || summary.is_partial) return {};
+  const std::vector<TargetLimit> limits = limits_of(experiment, summary);
+  if (limits.size() < 2) return {};
+  const std::size_t factor = limits.front().factor;
+  const auto value = [&](std::size_t level) {
+    return value_with_unit(experiment.factors[factor], coordinate_of(experiment, level, factor));
+  };
+  TextTable table{
+      {"",
+       fmt::format("{} {}", experiment.find.empty() ? "limit of" : experiment.find, experiment.factors[factor].name),
+       "95% interval", "busiest resource"}};
+  for (const TargetLimit& limit : limits) {
+    if (!limit.last_met || !limit.first_missed) {
+      table.push_back({limit.others, std::string(limit_result_text(limit.result)), "-", "-"});
+      continue;
+    }
+    table.push_back({limit.others, value(*limit.last_met),
+                     fmt::format("{} to {}", limit.low ? value(*limit.low) : "below " + value(limit.levels.front()),
+                                 limit.high ? value(*limit.high) : "above " + value(limit.levels.back())),
+                     bottleneck_text(summary.bottlenecks[*limit.first_missed])});
+  }
+  return table;
+}
+
+std::string_view limit_result_text(TargetLimit::Result result) {
+  constexpr std::string_view kResults[] = {"found", "all met", "none met", "start missed"};
+  return kResults[static_cast<std::size_t>(result)];
 }
 
 TextTable target_table(const Experiment& experiment, const Summary& summary) {
@@ -296,7 +364,13 @@ TextTable target_table(const Experiment& experiment, const Summary& summary) {
          queue.runs == 0 ? "-"
                          : fmt::format("{} in {} of {} runs", queue.group, queue.runs, experiment.seeds.count())});
   }
-  if (std::ranges::none_of(experiment.target, &Condition::is_of_invariants)) return table;
+  if (std::ranges::none_of(experiment.target, &Condition::is_of_invariants)) {
+    if (std::ranges::none_of(summary.damage, &LevelDamage::runs)) return table;
+    table.front().emplace_back("unaccepted damage");
+    for (std::size_t level = 0; level < experiment.levels.size(); ++level)
+      table[level + 1].push_back(summary.damage[level].runs > 0 ? summary.damage[level].text() : "-");
+    return table;
+  }
   table.front().emplace_back("violated invariants");
   for (std::size_t level = 0; level < experiment.levels.size(); ++level)
     table[level + 1].push_back(violated_names(summary.invariants[level]));
@@ -328,8 +402,7 @@ std::string left_out_text(const Experiment& experiment, const Summary& summary, 
   const auto others =
       std::ranges::count_if(levels, [](const LevelFigures& level) { return level.left_out >= kNoticeableShare; }) - 1;
   if (others < 0) return {};
-  return fmt::format("It leaves out the requests that failed, {:.0f}% of all{}{}.",
-                     std::min(99.0, 100 * worst->left_out),
+  return fmt::format("It leaves out the requests that failed, {} of all{}{}.", rounded_percent(worst->left_out),
                      levels_text(experiment, {static_cast<std::size_t>(worst - levels.begin())}),
                      others > 0 ? fmt::format(" (the worst of {} such levels)", others + 1) : "");
 }

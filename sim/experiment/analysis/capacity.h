@@ -10,11 +10,17 @@
 namespace orrery::experiment {
 
 // The means decide. A result is sure if their 95% intervals agree with it.
-// It is undecided if it depends on requests that were never answered, or on invariants that were not checked.
+// It is undecided if it depends on requests that were never answered, on invariants that were not checked, or on runs
+// that the batch has not made. A level with unaccepted damage misses any target.
 enum class Attainment : std::uint8_t { surely_missed, missed, undecided, met, surely_met };
 Attainment attainment_of(const Experiment& experiment, const Summary& summary, std::size_t level);
 Attainment attainment_of_condition(const Condition& condition, const Summary& summary, std::size_t level);
 std::string_view attainment_text(Attainment attainment);  // as a table's cell
+
+// What the requests that the measure leaves out could add to its mean, as the condition counts them.
+FigureRange omitted_range(const Condition& condition, const LevelFigures& figures);
+// "failed requests" or "unanswered requests", if those bear on the condition; otherwise empty.
+std::string_view omitted_requests(const Condition& condition, const LevelFigures& figures);
 
 // All levels, the best by the first measure first. Those that miss the target come last; without a target, those whose
 // mean leaves out many failed requests do.
@@ -32,7 +38,8 @@ struct TargetLimit {
   // Levels, set only if the limit was found. An end of its 95% interval is missing if it lies beyond the levels.
   std::optional<std::size_t> last_met = {}, first_missed = {}, low = {}, high = {};
 };
-// Along the first numeric factor, for each combination of the others.
+std::string_view limit_result_text(TargetLimit::Result result);
+// Along the factor of a search, or else the first numeric one, for each combination of the others.
 std::vector<TargetLimit> limits_of(const Experiment& experiment, const Summary& summary);
 
 // Of a condition on invariants: "nothing-lost is violated in 5 of 5 runs".
@@ -41,6 +48,8 @@ std::string invariants_result_text(const Condition& condition, const Summary& su
 std::string condition_text(const Experiment& experiment, const Condition& condition);
 // The answer to the target, in sentences; empty without one.
 std::string target_text(const Experiment& experiment, const Summary& summary);
+// The limit of each design; empty unless there are several.
+TextTable limit_table(const Experiment& experiment, const Summary& summary);
 // Each level's result and bottleneck; empty without a target.
 TextTable target_table(const Experiment& experiment, const Summary& summary);
 

@@ -65,6 +65,7 @@ class Conclusion {
     add_counts("Aborted", &LevelFigures::aborted);
     if (count_levels([](const LevelFigures& level) { return level.finite > 0 && level.finite < level.total(); }) > 0)
       say("Means leave those runs out.");
+    name_left_out_seeds();
     return {headline_, details, text_};
   }
 
@@ -95,10 +96,14 @@ class Conclusion {
     return is_greater ? "higher" : "lower";
   }
   std::string value_of(std::size_t level) const { return wording::level_value_text(measure_.unit, levels_[level]); }
-  std::string interval_of(const LevelComparison& comparison, const Estimate& difference) const {
+  // Whether the difference covers fewer seeds than one of the means.
+  bool omits_seeds(std::size_t level, const LevelComparison& comparison) const {
+    return comparison.finite_seeds < std::max(levels_[level].finite, levels_[comparison.other].finite);
+  }
+  std::string interval_of(std::size_t level, const LevelComparison& comparison, const Estimate& difference) const {
     return fmt::format("{}95% interval: {}{}", comparison.confidence > kConfidence + 1e-9 ? "corrected " : "",
                        interval_text(measure_.unit, difference, true),
-                       comparison.finite_seeds < comparison.seeds
+                       comparison.finite_seeds < comparison.seeds || omits_seeds(level, comparison)
                            ? fmt::format(", from the {} seeds with a finite value at both", comparison.finite_seeds)
                            : "");
   }
@@ -165,7 +170,7 @@ class Conclusion {
       if (levels_.size() == 2)
         return say(fmt::format("The estimated difference is {} ({}).",
                                NumberFormat(measure_.unit, *difference).difference(difference->value),
-                               interval_of(*pair.comparison, *difference)));
+                               interval_of(pair.level, *pair.comparison, *difference)));
     }
     if (bound > 0)
       say(fmt::format("The intervals allow differences of up to {}.",
@@ -200,11 +205,15 @@ class Conclusion {
     const Estimate& difference = *comparison.difference;
     const NumberFormat format(measure_.unit, difference);
     std::string details;
-    if (format.has_interval()) details += fmt::format(" ({})", interval_of(comparison, difference));
+    if (format.has_interval()) details += fmt::format(" ({})", interval_of(level, comparison, difference));
     if (!format.has_interval() && comparison.result != ComparisonResult::constant)
       details += fmt::format(" (the same difference at all {} seeds)", comparison.finite_seeds);
     if (const std::string change = relative_change(difference.value, comparison.other_mean); !change.empty())
       details += ", " + change;
+    if (omits_seeds(level, comparison))
+      details += fmt::format("; at those seeds it is {} against {}",
+                             mean_text(measure_.unit, comparison.other_mean + difference.value),
+                             mean_text(measure_.unit, comparison.other_mean));
     say(fmt::format("The {} is {} {} with {} than with {}{}.", singular_name(measure_),
                     format.distance(difference.value), direction(difference.value > 0), phrase(level), name(other),
                     details));
@@ -282,6 +291,26 @@ class Conclusion {
                                   (*worst).*count, worst->total(),
                                   name(static_cast<std::size_t>(worst - levels_.begin()))));
     say(fmt::format("{}: {}.", what, fmt::join(parts, "; ")));
+  }
+
+  // Of each level, the shorter list.
+  void name_left_out_seeds() {
+    constexpr std::size_t kSeedsListed = 8;
+    const auto is_incomplete = [](const LevelFigures& level) { return level.finite > 0 && !level.other_seeds.empty(); };
+    if (count_levels(is_incomplete) == 0) return;
+    std::vector<std::string> parts;
+    bool is_abridged = count_levels(is_incomplete) > 2;
+    for (std::size_t i = 0; i < levels_.size() && parts.size() < 2; ++i) {
+      if (!is_incomplete(levels_[i])) continue;
+      const bool keeps_fewer = levels_[i].finite_seeds.size() < levels_[i].other_seeds.size();
+      std::vector<std::string> seeds;
+      for (const std::uint64_t seed : keeps_fewer ? levels_[i].finite_seeds : levels_[i].other_seeds)
+        seeds.push_back(std::to_string(seed));
+      is_abridged = is_abridged || seeds.size() > kSeedsListed;
+      parts.push_back(fmt::format("{}{}{}{}", keeps_fewer ? "all but " : "", seeds.size() > 1 ? "seeds " : "seed ",
+                                  wording::listed(seeds, kSeedsListed), levels_.size() > 1 ? " with " + name(i) : ""));
+    }
+    say(fmt::format("Left out: {}{}.", fmt::join(parts, "; "), is_abridged ? "; runs.csv has the rest" : ""));
   }
 
   void describe_constant_levels() {

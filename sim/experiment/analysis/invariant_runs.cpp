@@ -5,19 +5,20 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "run/checks.h"
+#include "scenario/checks/group_checks.h"
+
 namespace orrery::experiment {
 
 namespace {
 
 // Kinds of Diagnosis whose subject is an invariant. Each value is a number of violations, doubts or checks.
 constexpr std::string_view kExpectedViolations = "expected_violations", kInvariantNotChecked = "not_checked",
-                           kInvariantHeld = "held", kInvariantNotExercised = "not_exercised";
+                           kInvariantHeld = "held", kInvariantNotExercised = "not_exercised", kAnyDamage = "damaged";
 
 bool has_runs(const InvariantTally& tally, std::size_t InvariantRuns::* state) {
   return std::ranges::any_of(tally, [&](const auto& entry) { return entry.second.*state > 0; });
 }
-
-}  // namespace
 
 void add_invariant_state(Trial& trial, const InvariantFinding& invariant) {
   const auto add = [&](std::string_view kind, std::uint64_t count) {
@@ -34,10 +35,20 @@ void add_invariant_state(Trial& trial, const InvariantFinding& invariant) {
     add(kInvariantNotExercised, 0);
 }
 
+}  // namespace
+
+void add_invariant_states(Trial& trial, const RunResult& result) {
+  for (const InvariantFinding& invariant : result.invariants) add_invariant_state(trial, invariant);
+  if (std::ranges::count(result.invariants, kNoDamage, &InvariantFinding::name) > 0) return;
+  const bool has_doubt = std::ranges::any_of(result.data.accounts, [](const auto& one) { return one.unknown > 0; });
+  const std::string_view state = has_doubt ? kInvariantNotChecked : kInvariantHeld;
+  trial.diagnoses.push_back({std::string(has_damage(result) ? kAnyDamage : state), std::string(kNoDamage), 1});
+}
+
 InvariantTally tally_invariants(const std::vector<Diagnosis>& diagnoses) {
   InvariantTally tally;
   for (const Diagnosis& one : diagnoses) {
-    if (one.kind == Diagnosis::kViolations || one.kind == kExpectedViolations) {
+    if (one.kind == Diagnosis::kViolations || one.kind == kExpectedViolations || one.kind == kAnyDamage) {
       ++tally[one.subject].violated;
       tally[one.subject].violations += one.value;
     }
@@ -50,7 +61,9 @@ InvariantTally tally_invariants(const std::vector<Diagnosis>& diagnoses) {
 
 InvariantTally named_invariants(const InvariantTally& tally, std::string_view name) {
   InvariantTally named = tally;
-  std::erase_if(named, [&](const auto& entry) { return name != kAllInvariants && entry.first != name; });
+  std::erase_if(named, [&](const auto& entry) {
+    return name == kAllInvariants ? entry.first == kNoDamage : entry.first != name;
+  });
   return named;
 }
 

@@ -43,6 +43,7 @@ LevelFigures figures_of_level(const Sample& sample, MetricUnit unit) {
   std::vector<double> values;
   std::vector<std::uint64_t> seeds;
   for (const Observation& one : sample) {
+    (one.value && std::isfinite(*one.value) ? figures.finite_seeds : figures.other_seeds).push_back(one.seed);
     if (!one.value) continue;
     values.push_back(*one.value);
     seeds.push_back(one.seed);
@@ -163,13 +164,20 @@ WindowFigures figures_of_window(const std::vector<SeedFigure>& figures, std::siz
   return window;
 }
 
+void add_aborted(LevelFigures& figures, const std::vector<std::uint64_t>& seeds) {
+  figures.aborted = seeds.size();
+  figures.other_seeds.insert(figures.other_seeds.end(), seeds.begin(), seeds.end());
+  std::ranges::sort(figures.other_seeds);
+}
+
 void count_outcomes(Summary& summary, std::size_t level, const std::vector<KeptRun>& runs) {
   summary.runs += runs.size();
   std::size_t held = 0;
   for (const KeptRun& run : runs) {
-    if (run.outcome == Trial::Outcome::held)
-      ++held;
-    else if (!has_ended(run.outcome))
+    summary.verdicts.add(run.outcome);
+    if (run.outcome == Trial::Outcome::held) ++held;
+    if (passes(outcome_verdict(run.outcome))) continue;
+    if (!has_ended(run.outcome))
       summary.broken.push_back({level, run});
     else if (is_program_failure(run.why) && (summary.failed.empty() || !is_program_failure(summary.failed[0].run.why)))
       summary.failed.insert(summary.failed.begin(), {level, run});  // however many others have failed
@@ -206,6 +214,7 @@ void add_diagnoses(Summary& summary, const Experiment& experiment, const Store& 
     if (one.kind == Diagnosis::kUnmodelled) ++summary.unmodelled[one.subject];
   summary.steadiness.push_back(steadiness_of(experiment, summary, level, diagnoses));
   summary.invariants.push_back(tally_invariants(diagnoses));
+  summary.damage.push_back(unaccepted_damage(diagnoses));
   summary.growing_queues.push_back(most_named(diagnoses, Diagnosis::kQueueGrowth));
   for (std::size_t measure = 0; measure < summary.figures.size(); ++measure) {
     LevelFigures& figures = summary.figures[measure][level];
@@ -215,6 +224,8 @@ void add_diagnoses(Summary& summary, const Experiment& experiment, const Store& 
       if (one.kind == Diagnosis::kLeftOut) figures.left_out += share;
       if (one.kind == Diagnosis::kUnansweredLow) figures.unanswered_low += share;
       if (one.kind == Diagnosis::kUnansweredHigh) figures.unanswered_high += share;
+      if (one.kind == Diagnosis::kFailuresLow) figures.failures_low += share;
+      if (one.kind == Diagnosis::kFailuresHigh) figures.failures_high += share;
     }
   }
 }
@@ -290,15 +301,13 @@ std::vector<std::size_t> best_levels(const Measure& measure, std::span<const Lev
 Summary summarise(const Experiment& experiment, const Store& store) {
   Summary summary;
   const std::size_t levels = experiment.levels.size();
-  std::vector<std::vector<std::uint64_t>> ended(levels);
-  std::vector<std::size_t> aborted(levels);
+  std::vector<std::vector<std::uint64_t>> ended(levels), aborted(levels);
   for (std::size_t level = 0; level < levels; ++level) {
     const std::vector<KeptRun> runs = store.runs(level, experiment.seeds);
     count_outcomes(summary, level, runs);
-    for (const KeptRun& run : runs)
-      if (has_ended(run.outcome)) ended[level].push_back(run.seed);
-    aborted[level] = runs.size() - ended[level].size();
+    for (const KeptRun& run : runs) (has_ended(run.outcome) ? ended : aborted)[level].push_back(run.seed);
   }
+  summary.is_partial = summary.runs < levels * experiment.seeds.count();
   for (std::size_t measure = 0; measure < experiment.scalar_measures(); ++measure) {
     const MetricUnit unit = experiment.measures[measure].unit;
     std::vector<Sample> samples;
@@ -307,7 +316,7 @@ Summary summarise(const Experiment& experiment, const Store& store) {
       samples.push_back(sample_of(store.figures(level, measure, experiment.seeds), ended[level]));
     std::vector<LevelFigures>& figures =
         summary.figures.emplace_back(analyse(samples, experiment.baseline, unit, comparison_count(experiment)));
-    for (std::size_t level = 0; level < levels; ++level) figures[level].aborted = aborted[level];
+    for (std::size_t level = 0; level < levels; ++level) add_aborted(figures[level], aborted[level]);
     if (factorial::is_factorial(experiment))
       summary.effects.push_back(
           factorial::effects_of(factorial_grid(experiment, samples), factorial::design_of(experiment, measure)));

@@ -45,7 +45,9 @@ struct LevelFigures {
   double left_out = 0;                             // mean share of failed requests that the measure omits
   std::vector<Outlier> outliers;                   // the furthest first
   double unanswered_low = 0, unanswered_high = 0;  // what unanswered requests could add to the mean
-  std::vector<double> sorted = {};                 // the figures of the runs
+  double failures_low = 0, failures_high = 0;      // the same with the failed requests as too slow
+  std::vector<std::uint64_t> finite_seeds = {}, other_seeds = {};  // that the mean covers, and that it leaves out
+  std::vector<double> sorted = {};                                 // the figures of the runs
 
   std::size_t total() const { return runs + missing + aborted; }
 };
@@ -80,13 +82,16 @@ struct Summary {
   std::vector<NamedGroup> bottlenecks = {}, growing_queues = {};     // by level
   std::map<std::string, std::size_t> unmodelled = {};  // limits of presets, with the runs that depend on each
   std::size_t runs = 0;
-  std::vector<std::size_t> held;  // by level: runs in which every expectation and invariant held
-  std::vector<BrokenRun> failed;  // the others that came to their end, undecided ones among them; the first few
-  std::vector<BrokenRun> broken;  // that did not; all of them
+  std::vector<std::size_t> held;  // by level: runs whose verdict is held
+  VerdictCounts verdicts = {};
+  std::vector<BrokenRun> failed;            // that ended as failed or undecided; the first few
+  std::vector<BrokenRun> broken;            // that did not; all of them
   std::vector<Steadiness> steadiness = {};  // by level
   TuningResult tuning = {};
   BatchHarms harms = {};
   std::vector<InvariantTally> invariants = {};  // by level
+  std::vector<LevelDamage> damage = {};         // by level
+  bool is_partial = false;                      // the batch has not finished, so no level meets a target
 };
 inline constexpr std::size_t kFailedRunsKept = 100;
 
@@ -143,6 +148,10 @@ TextTable level_table(const Experiment& experiment, const Summary& summary, std:
 TextTable pair_table(const Experiment& experiment, const Summary& summary, std::size_t measure);
 // The percentiles of the measure's histograms; empty if it has none.
 TextTable percentile_table(const Experiment& experiment, const Summary& summary, std::size_t measure);
+// "20 of 20 runs held", with the other verdicts and the accepted harms. It has no full stop.
+std::string verdicts_text(const Experiment& experiment, const Summary& summary);
+// The number of aborted runs and their most frequent reasons, in sentences; empty if there are none.
+std::string aborted_text(const Experiment& experiment, const Summary& summary);
 // The second part of a mean's cell, if the mean leaves out many failed requests.
 std::string failed_note(const LevelFigures& level);
 // "significant", "not detected", "too few runs", "identical" or "constant".

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include <fmt/format.h>
@@ -6,8 +7,10 @@
 #include "core/statistic.h"
 #include "experiment/analysis/summary.h"
 #include "experiment/analysis/wording/phrases.h"
+#include "input/input_report.h"
 #include "run/metrics.h"
 #include "run/text_table.h"
+#include "text/percent.h"
 
 namespace orrery::experiment {
 
@@ -39,6 +42,9 @@ void add_comparison_cells(std::vector<std::string>& row, MetricUnit unit, std::s
   if (comparison.difference) {
     const NumberFormat format(unit, *comparison.difference);
     difference = format.difference(comparison.difference->value);
+    // It is then not the difference of the two means.
+    if (comparison.finite_seeds < std::max(levels[level].finite, levels[comparison.other].finite))
+      difference += " at " + counted_noun(comparison.finite_seeds, "seed");
     if (format.has_interval()) difference += fmt::format("\n({})", interval_text(unit, *comparison.difference, true));
   }
   row.push_back(std::move(difference));
@@ -181,9 +187,42 @@ TextTable percentile_table(const Experiment& experiment, const Summary& summary,
   return table;
 }
 
+std::string verdicts_text(const Experiment& experiment, const Summary& summary) {
+  const VerdictCounts& counts = summary.verdicts;
+  const std::string runs = counted_noun(summary.runs, "run");
+  std::string others;
+  for (const auto& [count, verdict] : {std::pair{counts.failed, Verdict::failed},
+                                       {counts.undecided, Verdict::undecided},
+                                       {experiment.is_judged ? counts.unchecked : 0, Verdict::unchecked}})
+    if (count > 0) others += fmt::format("{} {} {}", others.empty() ? ";" : ",", count, verdict_text(verdict));
+  if (!experiment.is_judged) return "Invariants, failed requests and damage were not checked (judged: false)" + others;
+  if (counts.unchecked == summary.runs) return runs + " unchecked";
+  return fmt::format("{} of {} held{}{}", counts.held, runs, summary.harms.names().accepted_clause(), others);
+}
+
+std::string aborted_text(const Experiment& experiment, const Summary& summary) {
+  constexpr std::size_t kReasons = 2;
+  if (summary.broken.empty()) return {};
+  std::map<std::string, std::vector<const BrokenRun*>> by_reason;
+  for (const BrokenRun& one : summary.broken) by_reason[one.run.why].push_back(&one);
+  std::vector<std::vector<const BrokenRun*>> groups;
+  groups.reserve(by_reason.size());
+  for (auto& [why, runs] : by_reason) groups.push_back(std::move(runs));
+  std::ranges::stable_sort(groups, std::greater(), [](const auto& runs) { return runs.size(); });
+  std::string text =
+      fmt::format("{} of {} runs were aborted and have no measurements.", summary.broken.size(), summary.runs);
+  for (const auto& runs : std::span(groups).first(std::min(groups.size(), kReasons))) {
+    const bool names_level = experiment.levels.size() > 1 && runs.front()->level == runs.back()->level;
+    text += fmt::format(" The reason in {}{}: {}.", counted_noun(runs.size(), "run"),
+                        names_level ? " with " + experiment.levels[runs.front()->level].label() : "",
+                        runs.front()->run.why);
+  }
+  return groups.size() > kReasons ? text + " The others have other reasons." : text;
+}
+
 std::string failed_note(const LevelFigures& level) {
   if (level.left_out < kNoticeableShare) return {};
-  return fmt::format("\n({:.0f}% failed)", std::min(99.0, 100 * level.left_out));
+  return fmt::format("\n({} failed)", rounded_percent(level.left_out));
 }
 
 }  // namespace orrery::experiment

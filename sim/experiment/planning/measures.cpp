@@ -42,12 +42,23 @@ std::string window_request(std::span<const Expectation> figures, const TimeSerie
   return joined_request(narrowed);
 }
 
-// The time of a fault may depend on the seed, so only fixed times narrow a series.
-TimeSeries::Window series_span(const Expectation& figure, const SeriesOptions& options) {
-  if (options.covers_whole_run || !figure.during || !figure.during->begin.fault.empty() ||
-      !figure.during->end.fault.empty())
-    return {Duration(), options.run_for};
-  return {figure.during->begin.offset, std::min(figure.during->end.offset, options.run_for)};
+// Empty if the figures can have a time series. The time of a fault may depend on the seed, but the windows do not.
+std::string series_obstacle(const AskedMeasure& measure, std::span<const Expectation> figures) {
+  if (std::ranges::any_of(figures, [](const Expectation& figure) { return find_metric(figure.subject)->is_final; }))
+    return fmt::format("{} is measured at the end of the run and cannot be plotted over time", measure.text);
+  if (measure.is_default) return {};
+  const std::optional<WindowExpression>& period = figures.front().during;
+  if (period != figures.back().during)
+    return fmt::format("{} cannot be plotted over time, because its two parts have different periods", measure.text);
+  if (period && !(period->begin.fault.empty() && period->end.fault.empty()))
+    return fmt::format("{} cannot be plotted over time, because its period names a fault; write it with fixed times",
+                       measure.text);
+  return {};
+}
+
+TimeSeries::Window series_span(const AskedMeasure& measure, const Expectation& figure, Duration run_for) {
+  if (measure.is_default || !figure.during) return {Duration(), run_for};
+  return {figure.during->begin.offset, std::min(figure.during->end.offset, run_for)};
 }
 
 }  // namespace
@@ -147,13 +158,12 @@ tl::expected<void, std::string> add_series(Experiment& experiment, std::vector<A
     next += own.size();
     const std::optional<Duration> every = one.every ? one.every : options.every;
     if (!every) continue;
-    if (std::ranges::any_of(own, [](const Expectation& figure) { return find_metric(figure.subject)->is_final; })) {
-      std::string why = fmt::format("{} is measured at the end of the run and cannot be plotted over time", one.text);
+    if (std::string why = series_obstacle(one, own); !why.empty()) {
       if (one.every || scalars == 1) return tl::unexpected(why);
       experiment.notes.push_back(std::move(why));
       continue;
     }
-    const TimeSeries::Window span = series_span(own[0], options);
+    const TimeSeries::Window span = series_span(one, own[0], options.run_for);
     const std::int64_t count = (span.end - span.begin).nanoseconds() / every->nanoseconds();
     if (count < 2 || count > kMaxWindows)
       return tl::unexpected(fmt::format("every {} divides {}..{} into {} windows; a time series needs 2 to {}",
@@ -191,6 +201,13 @@ tl::expected<double, std::string> read_measured_value(MetricUnit unit, const std
 const Metric* metric_of(const Measure& measure) {
   const std::string_view text = measure.text;
   return find_metric(split_measure(text.substr(0, find_quotient_word(text))).metric_name());
+}
+
+bool omits_failures(const Measure& measure) {
+  return std::ranges::any_of(figure_requests({{measure.text}}), [](const std::string& figure) {
+    const Metric* metric = find_metric(split_measure(figure).metric_name());
+    return metric != nullptr && metric->omits_failures;
+  });
 }
 
 std::string measure_in_words(std::string measure) {

@@ -19,6 +19,7 @@ struct AskedMeasure {
   std::optional<Duration> every = {};
   std::string histogram_label = {};
   std::string origin = {};  // for messages, if it is not --measure: another option, or FILE:LINE:COLUMN
+  bool is_default = false;  // the user did not write it, so its time series covers the whole run
 };
 // The error is a phrase.
 tl::expected<AskedMeasure, std::string> read_measure(std::string text);
@@ -38,7 +39,6 @@ std::vector<Measure> measures_of(const std::vector<AskedMeasure>& asked, const s
 struct SeriesOptions {
   std::optional<Duration> every = {};  // for the measures that have none of their own
   Duration run_for = {};               // of the longest level
-  bool covers_whole_run = false;       // ignore `during`
 };
 // Appends a measure for each window to `asked`, and adds the time series and notes to the experiment. `figures` as for
 // measures_of(). The error is a phrase.
@@ -50,6 +50,9 @@ tl::expected<double, std::string> read_measured_value(MetricUnit unit, const std
 
 // Of a quotient, the numerator's. Null if stored results name a metric that this version lacks.
 const Metric* metric_of(const Measure& measure);
+
+// Whether it, or either part of a quotient, times only the successful requests.
+bool omits_failures(const Measure& measure);
 
 // "leaderless time of server"
 std::string measure_in_words(std::string measure);

@@ -58,14 +58,8 @@ std::vector<AskedMeasure> default_measures(const Scenario& scenario) {
 // Loads the scenarios of levels from texts that are parsed once.
 class Loading {
  public:
-  // The scenarios also expect the invariants of `target`.
-  Loading(const Question& question, const std::vector<Factor>& factors, const std::vector<AskedMeasure>& measures,
-          std::vector<Condition> target = {})
-      : question_(question),
-        factors_(factors),
-        measures_(measures),
-        target_(std::move(target)),
-        requests_(figure_requests(measures)) {}
+  Loading(const Question& question, const std::vector<Factor>& factors, const std::vector<AskedMeasure>& measures)
+      : question_(question), factors_(factors), measures_(measures), requests_(figure_requests(measures)) {}
 
   tl::expected<Scenario, std::string> load(const Level& level) {
     std::string name = question_.scenario;
@@ -84,9 +78,7 @@ class Loading {
     const bool is_first = parsed_.empty();
     auto parsed = parsed_.find(name);
     if (parsed == parsed_.end()) {
-      const auto text = text_of(question_, name).and_then([&](const ScenarioText& written) {
-        return with_invariants_expected(written, target_);
-      });
+      const auto text = text_of(question_, name);
       if (!text) return tl::unexpected(text.error());
       parsed = parsed_.emplace(name, ParsedScenario(*text)).first;
       parsed->second.ask_for(requests_);
@@ -126,7 +118,6 @@ class Loading {
   const Question& question_;
   const std::vector<Factor>& factors_;
   const std::vector<AskedMeasure>& measures_;
-  const std::vector<Condition> target_;
   const std::vector<std::string> requests_;
   std::map<std::string, ParsedScenario> parsed_;
 };
@@ -217,8 +208,9 @@ class Planner {
     out_.source = question_.source;
     out_.seeds = question_.seeds;
     out_.precision = question_.precision;
-    out_.is_judged = question_.is_judged;
+    out_.is_judged = question_.is_judged || !question_.target.empty() || !question_.objectives.empty();
     out_.find = question_.find;
+    out_.searched = question_.searched;
     factors_ = factors_of(question_, *scenario);
     if (const Done checked = check_objectives(question_, factors_); !checked)
       return tl::unexpected(refuse(checked.error()).error());
@@ -229,7 +221,6 @@ class Planner {
         .and_then([&] { return load_levels(); })
         .and_then([&] { return read_published_values(); })
         .and_then([&] { return complete_target(out_, question_.target); })
-        .and_then([&] { return expect_invariants(); })
         .and_then([&] { return complete_tuning(); })
         .map([&] {
           add_notes(*scenario);
@@ -304,6 +295,7 @@ class Planner {
     for (const std::string& one : *texts) {
       auto measure = read_measure(one);
       if (!measure) return refuse(measure.error());
+      measure->is_default = asks_nothing;
       asked_.push_back(*std::move(measure));
     }
     if (const Done added = add_objectives(out_, question_, asked_); !added) return refuse(added.error());
@@ -317,7 +309,7 @@ class Planner {
   Done plan_series() {
     if (question_.every.empty() && std::ranges::none_of(asked_, [](const auto& one) { return one.every.has_value(); }))
       return {};
-    SeriesOptions options{.covers_whole_run = question_.measures.empty()};
+    SeriesOptions options;
     if (!question_.every.empty()) {
       const auto every = read_window_length(question_.every);
       if (!every) return refuse(every.error());
@@ -372,19 +364,6 @@ class Planner {
     return {};
   }
 
-  // The levels were first loaded from the user's own text, so that errors and warnings have its line numbers.
-  Done expect_invariants() {
-    if (std::ranges::none_of(out_.target, &Condition::is_of_invariants)) return {};
-    Loading loading(question_, factors_, asked_, out_.target);
-    for (Level& level : out_.levels) {
-      auto scenario = loading.load(level);
-      if (!scenario) return tl::unexpected(scenario.error());
-      scenario->warnings = std::move(level.scenario.warnings);
-      level.scenario = *std::move(scenario);
-    }
-    return {};
-  }
-
   void add_notes(const Scenario& scenario) {
     const bool has_variant =
         std::ranges::any_of(out_.levels, [](const Level& level) { return !level.scenario.variant.empty(); });
@@ -397,6 +376,8 @@ class Planner {
                       "choose one with --variant",
                       fmt::join(ids, ",")));
     }
+    if (out_.is_judged && !question_.is_judged)
+      out_.notes.emplace_back("`judged: false` does not apply, because a target or an objective needs the checks");
     if (out_.seeds.count() == 1 && out_.seeds[0] > 1)
       out_.notes.push_back(fmt::format("{0} is a single seed; for {0} seeds, write 1..{0}", out_.seeds[0]));
   }

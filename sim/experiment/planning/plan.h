@@ -30,7 +30,8 @@ struct ConditionText {
   std::string place = {};       // for messages
   std::string invariants = {};  // a name or "all", in place of a measure and its bounds
   std::string name = {};        // for the measure, after `as`
-  bool is_in_words = false;     // then `measure` can also be the name of a measure
+  bool is_for_successes = false;
+  bool is_in_words = false;  // then `measure` can also be the name of a measure
 };
 
 struct ObjectiveText {
@@ -61,6 +62,7 @@ struct Question {
   std::optional<std::uint64_t> budget = {};
   // With objectives, the combinations that become levels. If it is empty, the plan has one valid level as an example.
   std::vector<tuning::Point> points = {};
+  std::size_t searched = 0;  // as in Experiment
 };
 
 // The error is the text to show, with its final newline.

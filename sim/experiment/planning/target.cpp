@@ -9,7 +9,6 @@
 #include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/checks/invariant_names.h"
-#include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/expectations/read_expectations.h"
@@ -29,6 +28,7 @@ ConditionText read_condition_words(Reporter& reporter, const YamlNode& node) {
     return {};
   }
   if (words->invariants && words->is) reporter.error(place_of(*words->is), std::string(kOnlyHolding));
+  if (words->invariants && words->covered) reporter.error(place_of(*words->covered), std::string(kOnlyHolding));
   if (words->invariants) return {.invariants = std::string(*words->invariants)};
   if (words->is && (words->at_least || words->at_most))
     reporter.error(place_of(*words->is), "an exact value cannot be combined with another bound");
@@ -37,6 +37,7 @@ ConditionText read_condition_words(Reporter& reporter, const YamlNode& node) {
           .at_least = bound(words->at_least),
           .at_most = bound(words->at_most),
           .name = std::string(words->name.value_or("")),
+          .is_for_successes = words->covered.has_value(),
           .is_in_words = true};
 }
 
@@ -61,25 +62,15 @@ ConditionText read_condition_map(LoadContext& load, const YamlNode& node) {
     load.reporter.error(node.place, "this condition needs either 'is', or at least one of 'at_least' and 'at_most'");
   if (const Metric* metric = find_metric(text("metric"))) check_statistic(load.reporter, node, *metric, false);
   const auto statistic = fields.value<std::string>("stat");
-  return {(statistic ? *statistic + " " : "") + text("metric") + text("of", " of ") + text("during", " during "),
-          text(has_bound ? "at_least" : "is"), text(has_bound ? "at_most" : "is")};
+  return {
+      .measure = (statistic ? *statistic + " " : "") + text("metric") + text("of", " of ") + text("during", " during "),
+      .at_least = text(has_bound ? "at_least" : "is"),
+      .at_most = text(has_bound ? "at_most" : "is"),
+      .is_for_successes = fields.value<std::string>("for").has_value()};
 }
 
 // Errors from here on are phrases.
-tl::expected<ScenarioText, std::string> with_invariant_item(ScenarioText text, std::string_view name) {
-  YamlNode item = empty_map();
-  put(item, "invariants", text_node(std::string(name)));
-  const YamlNode root = parse_map(text.text).value_or(empty_map());
-  for (const YamlNode* present : items_at(root, "expect"))
-    if (flow_text(expectation_map(*present)) == flow_text(item)) return text;
-  return with_yaml_item(text.text, "expect", item, ItemStyle::one_line).map([&](std::string edited) {
-    text.text = std::move(edited);
-    return text;
-  });
-}
-
 tl::expected<void, std::string> check_invariants(const Experiment& experiment, const std::string& name) {
-  if (!experiment.is_judged) return tl::unexpected<std::string>("with `judged: false`, no run checks an invariant");
   if (name == kAllInvariants) return {};
   std::set<std::string> names;
   for (const Level& level : experiment.levels) {
@@ -93,11 +84,19 @@ tl::expected<void, std::string> check_invariants(const Experiment& experiment, c
                                     one_of(known, known.size()), suggestion(name, known)));
 }
 
-tl::expected<void, std::string> read_target_bounds(Condition& condition, const ConditionText& text, MetricUnit unit) {
+tl::expected<void, std::string> read_target_bounds(Condition& condition, const ConditionText& text,
+                                                   const Measure& measure) {
+  condition.counts_failures = omits_failures(measure) && !text.is_for_successes;
+  if (text.is_for_successes && !omits_failures(measure))
+    return tl::unexpected(fmt::format("'for successes' cannot be used with {}, which leaves out no failed request",
+                                      in_quotes(measure.text)));
+  if (condition.counts_failures && measure.is_quotient)
+    return tl::unexpected<std::string>(
+        "a quotient of a latency cannot count failed requests as too slow; add 'for successes' to leave them out");
   for (const auto& [written, bound] :
        {std::pair{&text.at_least, &condition.at_least}, {&text.at_most, &condition.at_most}}) {
     if (written->empty()) continue;
-    const auto figure = read_measured_value(unit, *written);
+    const auto figure = read_measured_value(measure.unit, *written);
     if (!figure) return tl::unexpected(figure.error());
     *bound = *figure;
   }
@@ -132,25 +131,12 @@ std::vector<Condition> add_target_measures(const std::vector<ConditionText>& tex
   return target;
 }
 
-tl::expected<ScenarioText, std::string> with_invariants_expected(ScenarioText text,
-                                                                 const std::vector<Condition>& target) {
-  for (const Condition& condition : target) {
-    if (!condition.is_of_invariants()) continue;
-    auto expecting = with_invariant_item(text, condition.invariants);
-    // An expectation can name only an invariant that all variants have.
-    if (expecting && !load_scenario_text(*expecting)) expecting = with_invariant_item(text, kAllInvariants);
-    if (!expecting) return tl::unexpected(fmt::format("{}: error: {}\n", text.shown_name, expecting.error()));
-    text = *std::move(expecting);
-  }
-  return text;
-}
-
 tl::expected<void, std::string> complete_target(Experiment& experiment, const std::vector<ConditionText>& texts) {
   for (std::size_t i = 0; i < texts.size(); ++i) {
     Condition& condition = experiment.target.at(i);
     const auto completed = condition.is_of_invariants()
                                ? check_invariants(experiment, condition.invariants)
-                               : read_target_bounds(condition, texts[i], experiment.measures[condition.measure].unit);
+                               : read_target_bounds(condition, texts[i], experiment.measures[condition.measure]);
     if (!completed) return tl::unexpected(fmt::format("{}: error: {}\n", texts[i].place, completed.error()));
   }
   return {};

@@ -10,7 +10,6 @@
 #include "experiment/planning/measures.h"
 #include "experiment/planning/plan.h"
 #include "scenario/language/fields.h"
-#include "scenario/loader.h"
 
 namespace orrery::experiment {
 
@@ -19,11 +18,6 @@ ConditionText read_condition_node(LoadContext& load, const YamlNode& node, std::
 
 // Appends the measures that the conditions need and `asked` lacks. Returns the conditions without their bounds.
 std::vector<Condition> add_target_measures(const std::vector<ConditionText>& texts, std::vector<AskedMeasure>& asked);
-
-// The ledger checks its invariants only in a scenario that expects them. So the levels run a text that expects those of
-// the target, and `rerun` finds that text in the results. The error is the text to show.
-tl::expected<ScenarioText, std::string> with_invariants_expected(ScenarioText text,
-                                                                 const std::vector<Condition>& target);
 
 // Reads the bounds in the units of the experiment's measures, and looks for the invariants in its levels.
 // The error is the text to show.

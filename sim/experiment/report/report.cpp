@@ -121,7 +121,8 @@ std::string conclusions_section(const Experiment& experiment, const Summary& sum
   if (experiment.levels.size() > kMaxOpenRows && experiment.find.empty())
     html += paragraph(ranking_title(experiment, kRanked) + ":", " class=\"quiet\"") +
             html_table(ranking_table(experiment, summary, kRanked, measures));
-  return html + foldable_table("The target at each level", target_table(experiment, summary));
+  return html + foldable_table("The limit of each design", limit_table(experiment, summary)) +
+         foldable_table("The target at each level", target_table(experiment, summary));
 }
 
 // With two levels, the table of levels already has the only pair.
@@ -213,10 +214,10 @@ std::string runs_section(const fs::path& folder, const Experiment& experiment, c
                         " class=\"quiet\"") +
               code(rerun_command(folder, experiment, runs[i].level, runs[i].run.seed));
   };
-  list(fmt::format("{} runs were aborted and have no measurements, for example:", summary.broken.size()),
-       summary.broken);
-  if (experiment.is_judged)
-    list("Runs with a failed or undecided expectation or invariant, for example:", summary.failed);
+  list("Aborted runs, for example:", summary.broken);
+  list("Failed or undecided runs, for example:", summary.failed);
+  if (const std::string line = summary.harms.names().accept_line(); !line.empty())
+    html += paragraph("To tolerate their harm, put this line in the scenario:") + code(line);
   return html.empty() ? "" : "<h2>Runs to inspect</h2>\n" + html;
 }
 
@@ -269,10 +270,13 @@ std::string page(const fs::path& folder, const Experiment& experiment, const Exp
                     " class=\"quiet\"");
   const std::string missed = missed_values_text(experiment, summary);
   html += paragraph(missed, " class=\"lead off\"");
-  html += paragraph(summary.harms.violations_text(), " class=\"lead off\"");
+  html += paragraph(summary.harms.damage_text(), " class=\"lead off\"");
   std::size_t figure = 0;
   html +=
       experiment.is_tuned() ? tuning_section(experiment, summary, figure) : conclusions_section(experiment, summary);
+  html += paragraph(aborted_text(experiment, summary), " class=\"off\"");
+  html += paragraph(verdicts_text(experiment, summary) + ".",
+                    summary.verdicts.all_pass() ? " class=\"quiet\"" : " class=\"off\"");
   html += paragraph(experiment.story);
   for (const std::string& note : experiment.notes) html += paragraph("Note: " + note + ".", " class=\"quiet\"");
   const std::string measures = measure_sections(labelled, summary, charts, figure);

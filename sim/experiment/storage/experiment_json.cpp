@@ -43,6 +43,7 @@ void fields(Condition& condition, const Visit& visit) {
   visit("at_least", condition.at_least);
   visit("at_most", condition.at_most);
   visit("invariants", condition.invariants);
+  visit("counts_failures", condition.counts_failures);
 }
 template <class Visit>
 void fields(Dimension& factor, const Visit& visit) {
@@ -79,6 +80,7 @@ void fields(TriedLevel& level, const Visit& visit) {
   visit("runs", level.runs);
   visit("aborted", level.aborted);
   visit("violations", level.violations);
+  visit("damaged", level.damaged);
 }
 template <class Visit>
 void fields(Tuning& tuning, const Visit& visit) {
@@ -107,6 +109,7 @@ void fields(Experiment& experiment, const Visit& visit) {
   visit("notes", experiment.notes);
   visit("target", experiment.target);
   visit("find", experiment.find);
+  visit("searched", experiment.searched);
   visit("tuning", experiment.tuning);
 }
 

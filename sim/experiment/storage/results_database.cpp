@@ -39,7 +39,7 @@ CREATE TABLE measures (
 CREATE TABLE runs (
   level INTEGER NOT NULL REFERENCES levels,
   seed INTEGER NOT NULL,
-  outcome TEXT NOT NULL,           -- held, failed, undecided; for an aborted run: refused, stopped, died
+  outcome TEXT NOT NULL,           -- held, failed, undecided, unchecked; for an aborted run: refused, stopped, died
   why TEXT NOT NULL,               -- the failed check, or the reason for the abort
   fingerprint TEXT NOT NULL,       -- hash of all events; '' for an aborted run
   records INTEGER NOT NULL,        -- number of events
@@ -155,7 +155,7 @@ void check_contents(Database& database, std::int64_t format) {
   for (const auto& [rows, problem] :
        {std::pair{"levels WHERE scenario NOT IN (SELECT scenario FROM scenarios)", "a level has no scenario"},
         {"runs WHERE typeof(seed) != 'integer' OR "
-         "outcome NOT IN ('held', 'failed', 'undecided', 'refused', 'stopped', 'died')",
+         "outcome NOT IN ('held', 'failed', 'undecided', 'unchecked', 'refused', 'stopped', 'died')",
          "a run has an invalid seed or outcome"},
         {"figures WHERE typeof(seed) != 'integer' OR typeof(figure) NOT IN ('real', 'null') OR figure = -9e999",
          "a figure is not a number"}})
@@ -234,8 +234,9 @@ void copy_database(const Database& from, const fs::path& to) {
 }
 
 Trial::Outcome outcome_from(std::string_view text) {
-  for (const auto outcome : {Trial::Outcome::held, Trial::Outcome::failed, Trial::Outcome::undecided,
-                             Trial::Outcome::refused, Trial::Outcome::stopped, Trial::Outcome::died})
+  for (const auto outcome :
+       {Trial::Outcome::held, Trial::Outcome::failed, Trial::Outcome::undecided, Trial::Outcome::unchecked,
+        Trial::Outcome::refused, Trial::Outcome::stopped, Trial::Outcome::died})
     if (text == outcome_text(outcome)) return outcome;
   throw SqliteError::damage("a run has an invalid outcome");
 }

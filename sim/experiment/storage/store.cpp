@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "experiment/allowance.h"
 #include "experiment/storage/results_folder.h"
 #include "experiment/storage/stored_factors.h"
 #include "experiment/storage/stored_histograms.h"
@@ -68,7 +69,8 @@ class Store::Impl {
         path_(folder / kResultsFile),
         database_(std::in_place, path_, Database::Mode::create),
         invocation_(std::move(invocation)),
-        keys_(level_keys(experiment)) {
+        keys_(level_keys(experiment)),
+        allowance_(allowance_text(experiment)) {
     run_file::wait_for_readers(database(), output::is_interrupted);
     prepare_results(database(), folder);
     run_file::choose_journal_mode(database());
@@ -111,6 +113,8 @@ class Store::Impl {
                                      ? figures[position(seed)] == measures_.size() + histograms_.size()
                                      : aborted_.contains({levels_[level], seed});
     });
+    for (const std::uint64_t seed : misjudged(level))
+      if (const auto at = seeds.position_of(seed)) finished[*at] = false;
     return finished;
   }
 
@@ -193,7 +197,9 @@ class Store::Impl {
                    "ORDER BY seed");
     std::vector<KeptRun> runs;
     for_each_row(rows.bind(3, levels_[level]), seeds, [&](std::uint64_t seed) {
-      runs.push_back({seed, outcome_from(rows.text(1)), std::string(rows.text(2)), std::string(rows.text(3))});
+      KeptRun& run = runs.emplace_back(
+          KeptRun{seed, outcome_from(rows.text(1)), std::string(rows.text(2)), std::string(rows.text(3))});
+      if (!has_ended(run.outcome)) run.why = abort_reason(run.why);  // earlier releases stored the whole error
     });
     return runs;
   }
@@ -227,9 +233,10 @@ class Store::Impl {
           version(database, "INSERT OR REPLACE INTO versions VALUES (?,?,?)"),
           figure(database, "INSERT OR REPLACE INTO figures VALUES (?,?,?,?)"),
           diagnosis(database, "INSERT OR REPLACE INTO diagnoses VALUES (?,?,?,?,?)"),
-          no_figure(database, "DELETE FROM figures WHERE measure = ? AND level = ? AND seed = ?") {}
+          no_figure(database, "DELETE FROM figures WHERE measure = ? AND level = ? AND seed = ?"),
+          no_diagnosis(database, "DELETE FROM diagnoses WHERE level = ? AND seed = ? AND kind = ?") {}
 
-    Statement run, version, figure, diagnosis, no_figure;
+    Statement run, version, figure, diagnosis, no_figure, no_diagnosis;
   };
 
   // A level of a part, by the part's own numbers.
@@ -245,6 +252,16 @@ class Store::Impl {
     return *database_;
   }
   RunInserts& inserts() { return inserts_ ? *inserts_ : inserts_.emplace(database()); }
+
+  // The seeds whose outage was judged with other bounds than those of this target.
+  std::set<std::uint64_t> misjudged(std::size_t level) {
+    std::set<std::uint64_t> seeds;
+    if (!allowance_) return seeds;
+    Statement rows(database(), "SELECT seed FROM diagnoses WHERE level = ? AND kind = ? AND subject != ?");
+    for (rows.bind(1, levels_[level]).bind(2, Diagnosis::kAllowance).bind(3, *allowance_); rows.step();)
+      seeds.insert(static_cast<std::uint64_t>(rows.number(0)));
+    return seeds;
+  }
 
   void register_levels(const Experiment& experiment) {
     StoredLevels stored(database());
@@ -284,6 +301,9 @@ class Store::Impl {
     insert.run.bind(1, level).bind(2, seed).bind(3, outcome_text(trial.outcome)).bind(4, trial.why);
     insert.run.bind(5, trial.fingerprint).bind(6, static_cast<std::int64_t>(trial.records)).run();
     insert.version.bind(1, level).bind(2, seed).bind(3, program_version()).run();
+    for (const std::string_view kind :
+         {Diagnosis::kUnaccepted, Diagnosis::kAccepted, Diagnosis::kAllowance, Diagnosis::kEquivalentAccept})
+      insert.no_diagnosis.bind(1, level).bind(2, seed).bind(3, kind).run();
     if (has_ended(trial.outcome)) return;
     aborted_.emplace(level, trial.seed);
     for (const std::int64_t measure : measures_) insert.no_figure.bind(1, measure).bind(2, level).bind(3, seed).run();
@@ -319,6 +339,7 @@ class Store::Impl {
     Statement its_figure(part.database, kFigure), own_figure(database(), kFigure);
     Statement own_run(database(), "SELECT fingerprint FROM runs WHERE level = ? AND seed = ?");
     own_run.bind(1, levels_[level]);
+    const std::set<std::uint64_t> outdated = misjudged(level);
     for (runs.bind(1, part.level); runs.step();) {
       const std::int64_t seed = runs.number(0);
       const Trial trial{level,
@@ -337,8 +358,7 @@ class Store::Impl {
       if (!fingerprint.empty() && fingerprint != trial.fingerprint)
         throw SqliteError(fmt::format("its run with seed {} has another fingerprint than the stored one", trial.seed),
                           0);
-      bool is_new = fingerprint.empty(), is_complete = true;
-      if (is_new) insert_run(trial);
+      bool is_new = fingerprint.empty() || outdated.contains(trial.seed), is_complete = true;
       for (std::size_t i = 0; i < measures_.size(); ++i) {
         if (own_figure.bind(1, levels_[level]).bind(2, seed).bind(3, measures_[i]).step()) {
           own_figure.reset();
@@ -358,6 +378,7 @@ class Store::Impl {
         is_new = is_new || buckets;
         is_complete = is_complete && buckets;
       }
+      if (is_new) insert_run(trial);
       if (is_new) insert_diagnoses(trial, read_diagnoses(part.database, part.level, {trial.seed, trial.seed}));
       ++(!seeds.position_of(trial.seed) ? merged.other_seeds
          : !is_complete                 ? merged.incomplete
@@ -373,6 +394,7 @@ class Store::Impl {
   std::optional<RunInserts> inserts_;
   Invocation invocation_;
   std::vector<LevelKey> keys_;
+  std::optional<std::string> allowance_;  // as allowance_text(); nothing if the store is only read
   std::set<std::string> notes_;
   std::set<std::pair<std::int64_t, std::uint64_t>> aborted_;  // level and seed, since the store was opened
   std::vector<std::int64_t> levels_, measures_;  // their numbers in the file, by position in the experiment

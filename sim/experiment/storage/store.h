@@ -55,7 +55,8 @@ class Store {
   ~Store();
 
   // By position in `seeds`: whether the run is stored with all its data, or was aborted since the store was opened.
-  // A run that an earlier batch aborted, for lack of memory for example, is not finished.
+  // A run that an earlier batch aborted, for lack of memory for example, is not finished. Nor is one whose outage
+  // was judged with another target.
   std::vector<bool> finished(std::size_t level, const Seeds& seeds) const;
   // Of a run that is kept already, its figures are put in place.
   void add(const Trial& trial);

@@ -152,6 +152,11 @@ tl::expected<Recorded, std::string> find_recorded(const fs::path& results, const
   Scenario scenario;
   read_scenario(database, *number, scenario);
   if (scenario.source.empty()) throw SqliteError::damage("the text of a scenario is missing");
+  if (has_table(database, "diagnoses")) {
+    Statement accept(database, "SELECT subject FROM diagnoses WHERE level = ? AND seed = ? AND kind = ?");
+    if (accept.bind(1, *number).bind(2, static_cast<std::int64_t>(seed)).bind(3, Diagnosis::kEquivalentAccept).step())
+      scenario.overrides.emplace_back("accept", accept.text(0));
+  }
   InputContents contents;
   return Recorded{scenario.name,
                   scenario.source,

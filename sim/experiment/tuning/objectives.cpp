@@ -165,13 +165,19 @@ tl::expected<void, std::string> resolve_objectives(Experiment& experiment, const
   return {};
 }
 
-std::vector<double> excesses_of(const Condition& condition, MetricUnit unit, double value, double least, double most) {
-  const double low = value + least, high = value + std::max(least, most);
-  std::vector<double> excesses;
-  if (const auto bound = condition.at_least) excesses.push_back((*bound - low) / excess_scale(unit, *bound));
+std::vector<double> excesses_of(const Condition& condition, MetricUnit unit, double value, const FigureRange& omitted,
+                                double left_out) {
   // Without an upper end, the miss is clear but finite, so that a search can still tell which level is closer.
+  // If failed requests make the figure endless, a level with fewer of them is closer.
+  constexpr double kExcessOfTotalFailure = 100;
+  const bool is_endless = std::isinf(omitted.low);
+  const double low = value + (is_endless ? 0 : omitted.low), high = value + std::max(omitted.low, omitted.high);
+  std::vector<double> excesses;
+  if (const auto bound = condition.at_least)
+    excesses.push_back(is_endless ? -1 : (*bound - low) / excess_scale(unit, *bound));
   if (const auto bound = condition.at_most)
-    excesses.push_back((std::isinf(high) ? low + *bound : high - *bound) / excess_scale(unit, *bound));
+    excesses.push_back((std::isinf(high) ? low + *bound : high - *bound) / excess_scale(unit, *bound) +
+                       (is_endless ? kExcessOfTotalFailure * left_out : 0));
   return excesses;
 }
 

@@ -28,7 +28,8 @@ tl::expected<void, std::string> add_objectives(Experiment& experiment, const Que
 tl::expected<void, std::string> resolve_objectives(Experiment& experiment, const std::vector<Factor>& factors);
 
 // The relative amount by which a value misses each bound of the condition, as in tuning::Score. A bound must hold
-// whatever the unanswered requests add, from `least` to `most`.
-std::vector<double> excesses_of(const Condition& condition, MetricUnit unit, double value, double least, double most);
+// whatever the omitted requests add. `left_out` is the share of requests that failed.
+std::vector<double> excesses_of(const Condition& condition, MetricUnit unit, double value, const FigureRange& omitted,
+                                double left_out);
 
 }  // namespace orrery::experiment

@@ -49,7 +49,7 @@ std::string Standings::leaders_text() const {
       const std::tuple own{standing_of(scores, i), options};
       if (!best || own < *best) best = own;
     }
-    if (!best) return text + " Each has a run that lacks a value or violates an invariant.";
+    if (!best) return text + " Each has a run that lacks a value or has damage.";
     const auto& [standing, options] = *best;
     const Objective& objective = objectives_[i];
     text += fmt::format(" {} has a mean {} of {} in {}: {}.",

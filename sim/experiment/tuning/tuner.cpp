@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "experiment/analysis/invariant_runs.h"
+#include "experiment/analysis/run_verdicts.h"
 #include "experiment/tuning/objectives.h"
 #include "experiment/tuning/optimiser.h"
 #include "output/interrupt.h"
@@ -50,6 +51,8 @@ class RunScorer {
            std::ranges::any_of(wave_.target, is_violated);
   }
 
+  bool is_damaged() const { return has_violation() || unaccepted_damage(diagnoses_).runs > 0; }
+
   tuning::Score score() const {
     tuning::Score score;
     for (std::size_t i = 0; i < wave_.tuning.objectives.size(); ++i) {
@@ -59,14 +62,16 @@ class RunScorer {
     for (const Condition& condition : wave_.target) {
       if (condition.is_of_invariants()) continue;
       const Measure& measure = wave_.measures[condition.measure];
-      std::ranges::copy(
-          excesses_of(condition, measure.unit, figure(condition.measure),
-                      unanswered(Diagnosis::kUnansweredLow, measure), unanswered(Diagnosis::kUnansweredHigh, measure)),
-          std::back_inserter(score.excesses));
+      const FigureRange omitted{
+          diagnosed(condition.counts_failures ? Diagnosis::kFailuresLow : Diagnosis::kUnansweredLow, measure),
+          diagnosed(condition.counts_failures ? Diagnosis::kFailuresHigh : Diagnosis::kUnansweredHigh, measure)};
+      std::ranges::copy(excesses_of(condition, measure.unit, figure(condition.measure), omitted,
+                                    diagnosed(Diagnosis::kLeftOut, measure)),
+                        std::back_inserter(score.excesses));
     }
     const auto is_finite = [](double value) { return std::isfinite(value); };
-    score.is_usable = !has_violation() && std::ranges::all_of(score.losses, is_finite) &&
-                      std::ranges::all_of(score.excesses, is_finite);
+    score.is_usable =
+        !is_damaged() && std::ranges::all_of(score.losses, is_finite) && std::ranges::all_of(score.excesses, is_finite);
     return score;
   }
 
@@ -76,7 +81,7 @@ class RunScorer {
     return figures.empty() ? NAN : figures.front().figure;
   }
 
-  double unanswered(std::string_view kind, const Measure& measure) const {
+  double diagnosed(std::string_view kind, const Measure& measure) const {
     const auto found = std::ranges::find_if(
         diagnoses_, [&](const Diagnosis& one) { return one.kind == kind && one.subject == measure.text; });
     return found == diagnoses_.end() ? 0 : found->value;
@@ -160,7 +165,8 @@ class Tuner {
         ++tried.runs;
         tried.aborted += is_aborted;
         tried.violations += scorer.has_violation();
-        if (is_aborted || scorer.has_violation()) tried.error = fmt::format("seed {}: {}", run.seed, run.why);
+        tried.damaged += scorer.is_damaged() && !scorer.has_violation();
+        if (is_aborted || scorer.is_damaged()) tried.error = fmt::format("seed {}: {}", run.seed, run.why);
       }
     standings_.add(*wave, *store, scores);
     if (output::is_interrupted()) return tl::unexpected<std::string>(kSearchInterrupted);

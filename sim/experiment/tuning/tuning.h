@@ -30,9 +30,9 @@ struct Objective {
 
 struct TriedLevel {
   std::string name;
-  std::string error = {};  // why it is invalid, or why a run was aborted or violated an invariant
+  std::string error = {};  // why it is invalid, or why a run was aborted or had damage
   std::uint64_t runs = 0;
-  std::uint64_t aborted = 0, violations = 0;  // among the runs
+  std::uint64_t aborted = 0, violations = 0, damaged = 0;  // among the runs; the last have other unaccepted damage
 
   bool is_invalid() const { return runs == 0; }
 };

@@ -12,12 +12,11 @@ namespace orrery::experiment {
 
 namespace {
 
-// One violation disqualifies a level, even if only the search has seen it.
-bool violates_invariant(const Experiment& experiment, const Store& store, std::size_t level) {
-  return std::ranges::count(store.diagnoses(level, experiment.seeds), Diagnosis::kViolations, &Diagnosis::kind) > 0 ||
-         std::ranges::any_of(experiment.tuning.tried, [&](const TriedLevel& tried) {
-           return tried.violations > 0 && tried.name == experiment.levels[level].name;
-         });
+// Whether a run of the search had such a problem. One case disqualifies a level.
+bool had_in_search(const Experiment& experiment, std::size_t level, std::uint64_t TriedLevel::* count) {
+  return std::ranges::any_of(experiment.tuning.tried, [&](const TriedLevel& tried) {
+    return tried.*count > 0 && tried.name == experiment.levels[level].name;
+  });
 }
 
 // The result of an eligible finalist is `worse` until it is compared with the others.
@@ -38,7 +37,11 @@ Finalist finalist_at(const Experiment& experiment, const Summary& summary, const
     if (figures.finite < figures.total()) finalist.result = Finalist::Result::no_value;
   }
   if (summary.figures.front()[level].aborted > 0) finalist.result = Finalist::Result::no_value;
-  if (violates_invariant(experiment, store, level)) finalist.result = Finalist::Result::violated_invariant;
+  if (summary.damage[level].runs > 0 || had_in_search(experiment, level, &TriedLevel::damaged))
+    finalist.result = Finalist::Result::damaged;
+  if (std::ranges::count(store.diagnoses(level, experiment.seeds), Diagnosis::kViolations, &Diagnosis::kind) > 0 ||
+      had_in_search(experiment, level, &TriedLevel::violations))
+    finalist.result = Finalist::Result::violated_invariant;
   return finalist;
 }
 
@@ -58,8 +61,9 @@ double target_excess(const Experiment& experiment, const Summary& summary, std::
     if (condition.is_of_invariants()) continue;
     const LevelFigures& figures = summary.figures[condition.measure][level];
     if (figures.finite < figures.total()) return HUGE_VAL;
-    for (const double excess : excesses_of(condition, experiment.measures[condition.measure].unit,
-                                           figures.finite_mean.value, figures.unanswered_low, figures.unanswered_high))
+    for (const double excess :
+         excesses_of(condition, experiment.measures[condition.measure].unit, figures.finite_mean.value,
+                     omitted_range(condition, figures), figures.left_out))
       most = std::max(most, excess);
   }
   return most;

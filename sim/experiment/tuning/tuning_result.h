@@ -24,6 +24,7 @@ struct Finalist {
     missed_target,
     no_value,  // some run gave never or no value for an objective, or was aborted
     violated_invariant,
+    damaged,  // it has other damage that the scenario does not accept
   };
   std::size_t level = 0;
   Result result = Result::worse;

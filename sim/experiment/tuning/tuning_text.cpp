@@ -8,6 +8,7 @@
 
 #include "experiment/analysis/capacity.h"
 #include "kit/captions.h"
+#include "text/percent.h"
 #include "text/shell_word.h"
 
 namespace orrery::experiment {
@@ -57,7 +58,9 @@ class TuningConclusion {
       case Finalist::Result::no_value:
         return "There is no winner: the best combinations have runs without a finite value. Either the awaited event "
                "never occurred, there was nothing to measure, or the run was aborted.";
-      default: return "There is no winner: every finalist violates an invariant.";
+      default:
+        return count(Finalist::Result::damaged) > 0 ? "There is no winner: every finalist has unaccepted damage."
+                                                    : "There is no winner: every finalist violates an invariant.";
     }
   }
 
@@ -105,9 +108,9 @@ class TuningConclusion {
     std::string text;
     if (left_out >= kNoticeableShare)
       text = fmt::format(
-          " But {}{:.0f}% of the requests fail there, and the figures leave them out. A target for "
+          " But {}{} of the requests fail there, and the figures leave them out. A target for "
           "success_rate limits that.",
-          first_.result == Finalist::Result::front ? "up to " : "", std::min(99.0, 100 * left_out));
+          first_.result == Finalist::Result::front ? "up to " : "", rounded_percent(left_out));
     return text + (has_unanswered ? " Requests that were never answered could make this result worse." : "");
   }
 
@@ -132,14 +135,13 @@ class TuningConclusion {
   }
 
   std::string missed_target() const {
-    const bool has_unanswered = std::ranges::any_of(experiment_.target, [&](const Condition& one) {
-      const LevelFigures& figures = summary_.figures[one.measure][first_.level];
-      return !one.is_of_invariants() && (figures.unanswered_low != 0 || figures.unanswered_high != 0);
-    });
+    std::string omitted;
+    for (const Condition& one : experiment_.target)
+      if (omitted.empty()) omitted = omitted_requests(one, summary_.figures[one.measure][first_.level]);
     return fmt::format(
         "There is no winner: the search confirmed no combination that meets the target. The closest is {}. The target "
         "is {}.{}",
-        name(first_), conditions(true), has_unanswered ? " Unanswered requests also count against it." : "");
+        name(first_), conditions(true), omitted.empty() ? "" : " The " + omitted + " also count against it.");
   }
 
   std::string variant_warning() const {
@@ -187,6 +189,7 @@ std::string tuning_effort_text(const Experiment& experiment, const Summary& summ
              tuning.budget) +
          rejected_text(tuning, "skipped", "as invalid", &TriedLevel::is_invalid) +
          rejected_text(tuning, "rejected", "for a violated invariant", &TriedLevel::violations) +
+         rejected_text(tuning, "rejected", "for unaccepted damage", &TriedLevel::damaged) +
          rejected_text(tuning, "found", "with an aborted run", &TriedLevel::aborted);
 }
 
@@ -224,7 +227,7 @@ TextTable finalist_table(const Experiment& experiment, const Summary& summary, F
 
 std::string_view result_text(Finalist::Result result) {
   constexpr std::string_view kWords[] = {
-      "winner", "front", "tied", "worse", "missed target", "no value", "violated invariant"};
+      "winner", "front", "tied", "worse", "missed target", "no value", "violated invariant", "damaged"};
   return kWords[static_cast<std::size_t>(result)];
 }
 

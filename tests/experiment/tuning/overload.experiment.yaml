@@ -1,6 +1,5 @@
 experiment: 1
 scenario: overload.yaml
-judged: false
 vary:
   - system.user.calls.database.timeout: [30ms, 100ms, 300ms, 900ms]
   - system.user.calls.database.retry.max_attempts: [1, 2, 4]

@@ -1,6 +1,5 @@
 experiment: 1
 scenario: retries.yaml
-judged: false
 vary:
   - system.user.calls.server.timeout: [25ms, 50ms, 100ms, 400ms]
   - system.user.calls.server.hedge.delay: [1ms, 4ms, 12ms, 24ms]

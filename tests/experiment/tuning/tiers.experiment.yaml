@@ -1,6 +1,5 @@
 experiment: 1
 scenario: tiers.yaml
-judged: false
 vary:
   - system.web.count: [1, 2, 3]
   - system.web.workers: [2, 3, 5, 8]

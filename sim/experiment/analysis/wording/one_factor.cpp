@@ -69,9 +69,25 @@ class OneFactor {
                kLeastCovered * std::fabs(mean(ranking_.back()) - mean(ranking_.front()));
   }
 
+  // The test pairs the seeds that have a value at both levels, but the size must be that of the two printed means.
+  factorial::Contrast of_means(std::size_t anchor, std::size_t other) const {
+    factorial::Contrast contrast = breakdown_.contrast(anchor, other, 0);
+    if (!contrast.has_size() || say_.levels[anchor].finite_seeds == say_.levels[other].finite_seeds) return contrast;
+    const int paired_sign = contrast.sign;
+    contrast.mean = mean(anchor);
+    contrast.other_mean = mean(other);
+    if (std::min(contrast.mean, contrast.other_mean) <= 0) contrast.scale = factorial::Scale::difference;
+    const bool is_ratio = contrast.scale == factorial::Scale::ratio;
+    contrast.effect = {is_ratio ? std::log(mean(anchor) / mean(other)) : mean(anchor) - mean(other), std::nullopt};
+    contrast.sign = int{mean(anchor) > mean(other)} - int{mean(anchor) < mean(other)};
+    contrast.is_small = are_practically_equal(mean(anchor), mean(other), say_.measure.unit == MetricUnit::percent);
+    if (contrast.sign != paired_sign) contrast.p_adjusted = 1;
+    return contrast;
+  }
+
   // "44% lower than with 5ms (20 ms)"
   std::string against(std::size_t anchor, std::size_t other) const {
-    const factorial::Contrast contrast = breakdown_.contrast(anchor, other, 0);
+    const factorial::Contrast contrast = of_means(anchor, other);
     if (contrast.is_small) return (contrast.sign == 0 ? "the same as with " : "about the same as with ") + name(other);
     const bool is_complete = contrast.has_size() && say_.levels[other].never == 0;
     return fmt::format("{} than with {} ({}{})",

@@ -12,6 +12,7 @@
 #include "kit/captions.h"
 #include "run/metrics.h"
 #include "scenario/expectations/measure_words.h"
+#include "text/percent.h"
 
 namespace orrery::experiment::wording {
 
@@ -97,7 +98,7 @@ std::string listed(std::vector<std::string> items, std::size_t most) {
 std::string percent_text(double share) {
   const double percent = 100 * share;
   if (percent > 0 && percent < 0.05) return "under 0.1%";
-  return fmt::format("{:.{}f}%", percent, (percent > 0 && percent < 9.95) || (percent > 99 && percent < 99.95) ? 1 : 0);
+  return rounded_percent(share, (percent > 0 && percent < 9.95) || (percent > 99 && percent < 99.95) ? 1 : 0);
 }
 
 std::string level_value_text(MetricUnit unit, const LevelFigures& level) {
@@ -107,7 +108,7 @@ std::string level_value_text(MetricUnit unit, const LevelFigures& level) {
 
 std::string qualified_value_text(MetricUnit unit, const LevelFigures& level) {
   const std::string text = level_value_text(unit, level);
-  const double failed = std::min(0.99, level.left_out);
+  const double failed = level.left_out;
   return failed < kNoticeableShare ? text : fmt::format("{} without the {} that failed", text, percent_text(failed));
 }
 

@@ -104,17 +104,20 @@ def subject_arguments(subject: File | Settings, options: list[str], scratch: Pat
     return [write_document(Document("experiment", experiment, str(file)), file, sources), *assumed_name]
 
 
-def violations(result: Batch, folder: Path) -> Iterator[str]:
+def harms(result: Batch, folder: Path) -> Iterator[str]:
     """The database can also hold runs of earlier batches. Their fingerprints or seeds tell them from this batch's."""
     with closing(sqlite3.connect((folder / "results.sqlite").absolute().as_uri() + "?mode=ro", uri=True)) as database:
-        rows = database.execute("SELECT DISTINCT seed, fingerprint, subject FROM diagnoses JOIN runs "
-                                "USING (level, seed) WHERE kind = 'violations'").fetchall()
-    own = Counter(zip(map(int, result.runs["seed"]), result.runs["fingerprint"]))
+        rows = database.execute("SELECT DISTINCT seed, fingerprint, kind, subject FROM diagnoses JOIN runs "
+                                "USING (level, seed) WHERE kind IN ('violations', 'unaccepted') "
+                                "AND subject NOT LIKE 'violations of %'").fetchall()
+    failed = result.runs[result.runs["outcome"] == "failed"]
+    own = Counter(zip(map(int, failed["seed"]), failed["fingerprint"]))
     counts: Counter[str] = Counter()
-    for seed, fingerprint, invariant in rows:
-        counts[invariant] += own[seed % 2**64, fingerprint]  # SQLite stores signed integers.
-    for invariant, count in sorted((+counts).items()):
-        yield f"{count} of {len(result.runs)} runs violate the invariant {invariant}; see Batch.text"
+    for seed, fingerprint, kind, subject in rows:
+        phrase = f"violate the invariant {subject}" if kind == "violations" else f"have unaccepted {subject}"
+        counts[phrase] += own[seed % 2**64, fingerprint]  # SQLite stores signed integers.
+    for phrase, count in sorted((+counts).items()):
+        yield f"{count} of {len(result.runs)} runs {phrase}; see Batch.text"
 
 
 def caveats(result: Batch) -> Iterator[str]:
@@ -158,13 +161,13 @@ def batch(subject: File | Settings, *, vary: Settings | None = None, seeds: Seed
         done = call(["batch", *arguments, *options, "--quiet", "--color=never", f"--out={folder}"], sources,
                     progress=progress)
         result = load(folder)
-        violated = list(violations(result, folder))
+        harmed = list(harms(result, folder))
     if out is None:
         result.folder = None
     result.exit_code = done.returncode
     # A line that names a removed file is of no use.
     result.text = "\n".join(line for line in done.stdout.splitlines() if scratch not in line)
-    for output in (done.stderr, *violated, *caveats(result)):
+    for output in (done.stderr, *harmed, *caveats(result)):
         sources.warn(output)
     if require_target and result.exit_code != 0:
         raise TargetError(f"the batch does not pass (exit code {result.exit_code}):\n{result.text}", result)

@@ -62,13 +62,17 @@ def plain_spelling(measure: str) -> list[str]:
 
 
 def harm_lines(run: Mapping[str, Any]) -> list[str]:
-    """What a verdict of "held" does not tell about one variant: failed requests, and the main findings."""
+    """What the verdict does not tell about one variant: failed requests, the main findings, and what fails it."""
     lines = [f"success rate of {one['of']}: {one['text']}" for one in run["metrics"]
              if one["name"] == "success_rate" and value_of(one) < 1]
     findings = [one["text"] for one in run.get("findings", ()) if not one["minor"]]
     lines += findings[:FINDINGS_PRINTED]
     if len(findings) > FINDINGS_PRINTED:
         lines.append(f"and {len(findings) - FINDINGS_PRINTED} more; see Run.findings")
+    if unaccepted := dict.fromkeys(one["name"] for one in run.get("harms", ()) if one["status"] == "unaccepted"):
+        lines.append(f"not in the scenario's `accept`: {', '.join(unaccepted)}")
+    lines += [f"'{one['id']}' was not tested: {one['text']}" for one in run.get("untested_faults", ())
+              if not one["optional"]]
     return [f"{run['variant']}: {line}" if run["variant"] else line for line in lines]
 
 
@@ -115,6 +119,12 @@ class Run:
         columns = ["variant", "kind", "subject", "amount", "text", "why", "minor", "expected"]
         return pd.DataFrame(self._entries("findings"), columns=columns).astype(
             {"amount": float, "minor": bool, "expected": bool})
+
+    @property
+    def harms(self) -> pd.DataFrame:
+        """The damage and the outages. One whose `status` is "unaccepted" fails the run."""
+        columns = ["variant", "name", "status", "amount", "text"]
+        return pd.DataFrame(self._entries("harms"), columns=columns).astype({"amount": float})
 
     def value(self, measure: str, variant: str | None = None) -> float:
         """One of the run's `measures` or `metrics`, by its name or its text. With several variants, choose one."""
