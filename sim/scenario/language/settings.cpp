@@ -28,9 +28,9 @@ namespace {
 
 using language::Shape;
 
-// The parts of a scenario that change what happens in a run or its figures; the others only tell or judge it.
-constexpr std::string_view kSettable[] = {"run_for", "warm_up", "network",    "system",
-                                          "faults",  "nemesis", kCallDefaults};
+// The parts of a scenario that change what happens in a run or its figures, and the harms that it accepts.
+constexpr std::string_view kSettable[] = {"run_for", "warm_up", "network",     "system",
+                                          "faults",  "nemesis", kCallDefaults, "accept"};
 
 // A fault by its id, or a step by its position.
 template <class Node>
@@ -267,9 +267,14 @@ YamlNode* step(YamlNode& node, const std::string& key, Place place) {
   return &node.entries.back().value;
 }
 
+void give_id(YamlNode& item, const std::string& id) {
+  if (item.is_map() && item.find("id") == nullptr)
+    item.entries.insert(item.entries.begin(), {"id", item.place, text_node(id, item.place)});
+}
+
 void add_fault(YamlNode& root, const std::string& id, YamlNode fault) {
   const Place place = fault.place;
-  if (fault.find("id") == nullptr) fault.entries.insert(fault.entries.begin(), {"id", place, text_node(id, place)});
+  give_id(fault, id);
   YamlEntry* list = root.find("faults");
   if (list == nullptr) {
     root.entries.push_back({"faults", place, {}});
@@ -442,6 +447,9 @@ void apply_setting(YamlNode& root, const Setting& setting, YamlNode value) {
     remove(*node, last);
     return;
   }
+  // An item that is addressed by its id keeps it, because expectations and other settings refer to it.
+  if (const YamlNode* item = item_named(*node, last); item != nullptr && text_at(*item, "id") == last)
+    give_id(value, last);
   const Place place = value.place;
   *step(*node, last, place) = std::move(value);
 }
