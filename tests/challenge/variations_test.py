@@ -116,7 +116,7 @@ def stage_scenario(challenge, stage, design, names):
                 yield {key: own(value) if key != "metric" else value for key, value in item.items()
                        if key not in ("if_group", "unless_group", "label")}
 
-    scenario = copy.deepcopy(design)
+    scenario = copy.deepcopy(design) | {"stage": True}
     scenario["faults"] = list(items(stage.get("faults", [])))
     scenario["expect"] = list(items(stage.get("goals", []) + challenge.get("goals", [])))
     for fault in scenario["faults"]:
