@@ -52,6 +52,24 @@ TEST_CASE("a setting adds a fault, last, under the name that its path gives it")
   CHECK(first.faults[0].id == "only");
 }
 
+TEST_CASE("a fault that a setting or a variant replaces keeps its id") {
+  const std::string text = kHead + kServers +
+                           "faults:\n  - { id: trouble, during: 2s..4s, isolate: server-1 }\n"
+                           "  - { at: trouble.end, crash: server-2 }\n"
+                           "expect: [elections during trouble <= 1]\n";
+  const std::string paused = "{ during: 1s..3s, pause: server-1 }";
+  for (const Scenario& scenario :
+       {load(text, {"", {{"faults.trouble", paused}}}),
+        load(text + "variants: [{ id: v, set: { faults.trouble: " + paused + " } }]\n", {"v", {}})}) {
+    REQUIRE(scenario.faults.size() == 2);
+    CHECK(scenario.faults[0].id == "trouble");
+    CHECK(scenario.faults[0].verb->name.text() == "pause");
+  }
+  const Scenario twice = load(text, {"", {{"faults.trouble", paused}, {"faults.trouble.pause", "server-2"}}});
+  CHECK(twice.faults.size() == 2);
+  CHECK(load(text, {"", {{"faults.fault-2", "{ at: 1s, crash: server-1 }"}}}).faults[1].id == "fault-2");
+}
+
 TEST_CASE("what adds no fault by a setting is told at its place") {
   const std::string text = kHead + kServers + "faults:\n  - { id: strike, at: 2s, crash: any server }\n";
   const auto error_of = [&](const std::string& path, const std::string& value) {
