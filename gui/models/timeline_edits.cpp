@@ -68,7 +68,7 @@ ClaimBound boundOfLine(const scene::Claim& claim, const scene::PlotScale& scale,
   Instant from = roundedTime(window.from, run), to = std::min(claim.end, roundedTime(window.to(), run));
   if (from.since_start() <= run / 25) from = Instant::start();
   if (claim.end - to <= run / 25 || claim.metric->is_final) to = claim.end;
-  if (!claim.trailing) from = claim.begin;
+  if (!claim.trailing || claim.metric->is_final) from = claim.begin;
   double grain = scene::round_up((scale.high - scale.low) / 25);
   if (claim.metric->unit == MetricUnit::count) grain = std::max(grain, 1.0);
   double value = std::round(scale.value_at(y) / grain) * grain;

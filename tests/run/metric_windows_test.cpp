@@ -1,4 +1,4 @@
-// Every registered metric honours its window, or the loader warns that it cannot. Each run is cut at random times, and
+// Every registered metric honours its window, or the loader refuses one. Each run is cut at random times, and
 // the figures of the parts are compared with that of the whole.
 #include <cmath>
 #include <deque>
@@ -20,6 +20,8 @@
 #include "scenario/library.h"
 #include "scenario/loader.h"
 #include "services/metrics/fault_delays.h"
+#include "services/metrics/operation_metrics.h"
+#include "services/metrics/staleness_metrics.h"
 #include "support/locations.h"
 #include "support/suite.h"
 
@@ -95,6 +97,20 @@ bool obeys(Law law, double whole, std::vector<double> parts) {
     case Law::none: break;
   }
   return true;
+}
+
+// A request, call or message belongs to the period in which it began, so later events change these figures.
+bool is_dated_by_beginning(const Metric& metric) {
+  static const std::set<std::string_view> kNames{
+      "answer_noise", "answers_differ", "calls_given_up", "connect_time", "connections_opened", "delivery_time",
+      "endpoint_error_rate", "endpoint_latency", "events_loaded", "expired", "fallbacks", "half_written",
+      "held_up_by_copies", "load_time", "lock_wait", "projection_lag", "proxy_overflows", "proxy_overhead",
+      "proxy_timeouts", "rejected", "server_latency", "wrong_answers",
+      // Without workers, it is defined only once a request of the period has ended.
+      "utilisation"};
+  const MetricFamily* family = &family_of(metric);
+  if (family == &operation_metrics) return metric.unit != MetricUnit::rate;
+  return family == &staleness_metrics || kNames.contains(metric.name);
 }
 
 // One event stands for all of time_to_EVENT.
@@ -195,16 +211,19 @@ class CutRun final : public Sink {
     if (queries_[query].metric->form != MetricForm::histogram) return;
     // Each part has a further sample for the work that is unfinished at its end.
     if (queries_[query].metric->name == "unfinished_age") return;
-    auto rest = whole_->histogram(query).count();
-    for (const Metrics* part : parts_) rest -= part->histogram(query).count();
-    if (rest != 0) fail(query, "the samples of the parts do not add up");
+    // So has each part for its oldest change that is never applied.
+    const bool may_have_more = queries_[query].metric->name == "projection_lag";
+    auto rest = static_cast<std::int64_t>(whole_->histogram(query).count());
+    for (const Metrics* part : parts_) rest -= static_cast<std::int64_t>(part->histogram(query).count());
+    const auto further = may_have_more ? (std::ssize(parts_) - 1) * std::ssize(queries_[query].nodes) : 0;
+    if (rest > 0 || rest < -further) fail(query, "the samples of the parts do not add up");
   }
 
   void check_outside(std::size_t query) {
     for (const Metrics* empty : empty_)
       if (empty->figure(query).value_or(0) != 0) fail(query, "an empty period has a figure");
     // A job that starts late has not missed its scheduled time.
-    if (queries_[query].metric->name == "missed_job_runs") return;
+    if (queries_[query].metric->name == "missed_job_runs" || is_dated_by_beginning(*queries_[query].metric)) return;
     for (std::size_t part = 0; part < without_future_.size(); ++part) {
       const double figure = parts_[part]->figure(query).value_or(0);
       const double expected = without_future_[part]->figure(query).value_or(0);
@@ -239,15 +258,17 @@ std::vector<MetricFinding> check_cut_run(const Scenario& scenario, std::uint64_t
   return {};
 }
 
-bool warns_of_window(ParsedScenario parsed, const LoadOptions& options, const Metric& metric) {
+bool refuses_window(ParsedScenario parsed, const LoadOptions& options, const Metric& metric) {
   parsed.ask_for({fmt::format("{}{}{} during 1ms..2ms", options.variant.empty() ? "" : options.variant + ": ",
                               metric.form == MetricForm::histogram ? "max " : "", metric.name)});
-  return parsed.load(options).value().warnings.str().find("'during' does not apply") != std::string::npos;
+  const auto loaded = parsed.load(options);
+  if (!loaded) CHECK_THAT(loaded.error().front().str(), Catch::Contains("'during' cannot be used with"));
+  return !loaded;
 }
 
 }  // namespace
 
-TEST_CASE("every metric honours its window, or warns that none applies (long)") {
+TEST_CASE("every metric honours its window, or refuses it (long)") {
   std::set<std::string> exercised;
   std::ifstream witnesses(ORRERY_SOURCE_DIR "/tests/run/metric_witnesses.txt");
   for (std::string line; std::getline(witnesses, line);) {
@@ -261,7 +282,7 @@ TEST_CASE("every metric honours its window, or warns that none applies (long)") 
       if (!exercised.insert(found.name).second) continue;
       INFO(found.name);
       const Metric& metric = *find_metric(found.name);
-      CHECK(warns_of_window(parsed, options, metric) == metric.is_final);
+      CHECK(refuses_window(parsed, options, metric) == metric.is_final);
     }
   }
   for (const Metric* metric : registered_metrics()) {

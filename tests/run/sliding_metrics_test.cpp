@@ -1,4 +1,4 @@
-// A window that slides over a run gives the figures of a fixed window that replays the run from its start.
+// A window that slides over a run gives the figures of one that stays in place and replays the run from its start.
 #include <set>
 
 #include <fmt/format.h>
@@ -92,7 +92,8 @@ class SlidingComparison final : public Sink {
   }
 
   void compare(const Metrics& sliding, Instant begin, std::span<const Record> history) {
-    const std::vector<MetricQuery> queries = every_query(system_, {begin});
+    // It is marked as sliding only so that it dates a request by its end, too.
+    const std::vector<MetricQuery> queries = every_query(system_, {.begin = begin, .is_sliding = true});
     const Metrics fixed = measured(queries, history);
     for (std::size_t i = 0; i < queries.size(); ++i) {
       if (fixed.figure(i) > 0) positive.insert(queries[i].metric->name);
@@ -111,7 +112,7 @@ class SlidingComparison final : public Sink {
 
 }  // namespace
 
-TEST_CASE("every metric has the same figure in a sliding window as in a fixed one (swept)", "[slow]") {
+TEST_CASE("every metric has the same figure in a window that has slid as in one that began there (swept)", "[slow]") {
   std::set<std::string> positive;
   for (const LibraryEntry& entry : test::sample(library_entries(ORRERY_SOURCE_DIR "/scenarios"), 20, 2)) {
     INFO(entry.name);

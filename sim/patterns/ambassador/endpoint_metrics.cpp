@@ -6,6 +6,7 @@
 #include "kit/node_kind.h"
 #include "patterns/ambassador/connection_events.h"
 #include "services/calls/call_events.h"
+#include "services/metrics/request_events.h"
 
 namespace orrery {
 
@@ -50,8 +51,10 @@ class EndpointMeasure final : public Measure {
   void on_record(const Record& record) override {
     if (!is_logged_ || !nodes().contains(record.peer)) return;
     if (begins_attempt(record.name)) return attempts_.add(record.time);
-    if (record.name == ambassador::kUpstreamFailed.id()) failures_.add(record.time);
-    latency_.add(record.time, Duration::microseconds(record.c).nanoseconds());
+    const Duration latency = Duration::microseconds(record.c);
+    const Instant date = date_of_ending(window(), record, latency);
+    if (record.name == ambassador::kUpstreamFailed.id()) failures_.add(date);
+    latency_.add(date, latency.nanoseconds());
   }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (metric == "endpoint_latency") return latency_.statistic(statistic);

@@ -1,10 +1,10 @@
 #include "patterns/ambassador/proxy_metrics.h"
 
-#include "kit/measure_events.h"
 #include "kit/node_kind.h"
 #include "patterns/ambassador/ambassador_events.h"
 #include "patterns/ambassador/connection_events.h"
 #include "services/calls/call_events.h"
+#include "services/metrics/request_events.h"
 
 namespace orrery {
 
@@ -72,9 +72,11 @@ constexpr Metric kOfProxies[] = {
     {.name = "connect_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Time that an ambassador took to establish a connection, including the TLS handshake",
+     .help = "Time that an ambassador took to establish a connection, including the TLS handshake. A bound counts a "
+             "failed connection as too slow, unless it is `for successes`",
      .samples = {kConnectionOpened, &Record::a},
-     .caption = {"time to connect[ from ]", Aggregation::so_far, Better::lower}},
+     .caption = {"time to connect[ from ]", Aggregation::so_far, Better::lower},
+     .omits_failures = true},
     {.name = "connect_failures",
      .unit = MetricUnit::count,
      .help = "Number of connections that an ambassador could not establish because of a timeout, a refusal or an "
@@ -88,18 +90,34 @@ constexpr Metric kOfProxies[] = {
      .caption = {"request~ denied[ by ]"}},
 };
 
-class ProxiesMeasure final : public EventMeasure {
+class ProxiesMeasure final : public RequestEventMeasure, public RequestSampler {
  public:
-  using EventMeasure::EventMeasure;
+  using RequestEventMeasure::RequestEventMeasure;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (metric == "upstream_retries") return retries_.total();
     if (metric != "upstream_ratio") return EventMeasure::figure(metric, statistic);
     return quotient_of(*EventMeasure::figure("upstream_requests", {}),
                        *EventMeasure::figure("downstream_requests", {}));
   }
+  std::optional<FigureRange> range(std::string_view, std::string_view, std::span<const OpenRequest>) const override {
+    return std::nullopt;
+  }
+  std::optional<FigureRange> range_with_failures(std::string_view metric, std::string_view statistic,
+                                                 std::span<const OpenRequest>) const override {
+    const auto failed = static_cast<std::int64_t>(EventMeasure::figure("connect_failures", {}).value_or(0));
+    return range_of_unfinished(histogram(metric), statistic, {}, failed);
+  }
 
  private:
   bool reads_event(NameId name) const override { return name == kAttempted.id(); }
+  std::optional<Duration> length_of(const Record& event) const override {
+    if (event.name == kForwarded.id()) return Duration::nanoseconds(event.b);
+    return event.name == kConnectionOpened.id() ? std::optional(Duration::nanoseconds(event.a)) : std::nullopt;
+  }
+  bool is_beginning(const Record& event) const override { return event.name == kAccepted.id(); }
+  bool is_ending(const Record& event) const override {
+    return CountedEvents(kProxyTimedOut, kProxyOverflowed).contains(event.name);
+  }
   void on_event(const Record& event) override {
     if (event.name == kAttempted.id() && event.b > 1) retries_.add(event.time);
   }

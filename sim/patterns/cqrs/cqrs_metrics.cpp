@@ -6,6 +6,7 @@
 #include "kit/node_kind.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/publish_subscribe/broker_events.h"
+#include "services/metrics/request_events.h"
 
 namespace orrery {
 
@@ -16,7 +17,8 @@ constexpr Metric kOfProjection[] = {
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Time from a write until a read model shows that write to queries. Each read model adds one sample per "
-             "change. The oldest change still unapplied at the end of the run also counts",
+             "change. The oldest change still unapplied at the end of the run also counts, and a bound counts every "
+             "such change with its age",
      .summary = "p50 p99 max",
      .by_phase = "p99",
      .caption = {"lag of the read model[ ]", Aggregation::trailing, Better::lower},
@@ -127,8 +129,8 @@ bool ProjectionMeasure::reads(RecordKind kind, NameId name) const {
 }
 
 void ProjectionMeasure::on_record(const Record& record) {
-  if (keeps_history_at(record.time)) commits_.follow(record);
-  if (record.time >= window().end) return;
+  // A change of the window can be applied after it, so the history goes on.
+  if (keeps_history_at(window().date_of_request(Instant::start(), record.time))) commits_.follow(record);
   if (record.kind == RecordKind::restarted && nodes().contains(record.node)) {
     back_[record.node] = {record.time, false};
     is_shown_.erase(record.node);
@@ -152,7 +154,12 @@ void ProjectionMeasure::on_record(const Record& record) {
   const auto position = static_cast<std::size_t>(change - commits().all().data());
   if (is_shown[position]) return;  // a redelivery
   is_shown[position] = true;
-  lag_.add(record.time, (record.time - change->time).nanoseconds());
+  std::vector<bool>& was_shown = was_shown_[record.node];
+  was_shown.resize(is_shown.size());
+  // Applying a change again after a restart says nothing about the period of its write.
+  const Instant date = was_shown[position] ? record.time : window().date_of_request(change->time, record.time);
+  was_shown[position] = true;
+  lag_.add(date, (record.time - change->time).nanoseconds());
 }
 
 void ProjectionMeasure::follow_holes(const Record& record) {
@@ -168,30 +175,55 @@ void ProjectionMeasure::follow_messages(const Record& record) {
     published_.set(operation, record.time);
   if (record.name != cqrs::kMessageCarried.id() || is_sampled_ || !nodes().contains(record.node)) return;
   if (const Instant* published = published_.find(operation))
-    lag_.add(record.time, (record.time - *published).nanoseconds());
+    lag_.add(window().date_of_request(*published, record.time), (record.time - *published).nanoseconds());
 }
 
-std::optional<Instant> ProjectionMeasure::oldest_unapplied(NodeId view, const Shown& shown) {
+std::size_t ProjectionMeasure::next_unapplied(NodeId view, const Shown& shown, std::size_t from) const {
   std::set<NodeId> groups = commits().origins_of(view);
   const bool reads_all_stores = !groups.empty();
   for (const auto& [node, rank] : shown) groups.insert(commits().first_of_group(node));
-  Search& search = searches_[view];
-  if (const std::size_t sources = commits().origins_of(view).size() + shown.size(); search.sources != sources)
-    search = {sources};
-  for (; search.next < commits().all().size(); ++search.next) {
-    const Commit& commit = commits().all()[search.next];
+  for (; from < commits().all().size(); ++from) {
+    const Commit& commit = commits().all()[from];
     if (commit.is_erased() || !groups.contains(commits().first_of_group(commit.store))) continue;
     const auto latest = shown.find(commit.store);
-    if (latest == shown.end() ? reads_all_stores : rank_of(commit) > latest->second) return commit.time;
+    if (latest == shown.end() ? reads_all_stores : rank_of(commit) > latest->second) break;
   }
-  return std::nullopt;
+  return from;
+}
+
+std::vector<std::int64_t> ProjectionMeasure::unapplied_ages(NodeId view, const Shown& shown, std::size_t limit) const {
+  const std::span<const Commit> all = commits().all();
+  std::vector<std::int64_t> ages;
+  for (std::size_t at = searches_.at(view).next; ages.size() < limit; ++at) {
+    at = next_unapplied(view, shown, at);
+    if (at >= all.size() || all[at].time >= window().end) break;
+    if (window().contains(window().date_of_request(all[at].time, end())))
+      ages.push_back((end() - all[at].time).nanoseconds());
+  }
+  return ages;
 }
 
 void ProjectionMeasure::on_finish() {
   unapplied_.clear();
-  if (!lasts_until(window(), end())) return;
-  for (const auto& [view, shown] : shown_)
-    if (const auto oldest = oldest_unapplied(view, shown)) unapplied_.push_back((end() - *oldest).nanoseconds());
+  for (const auto& [view, shown] : shown_) {
+    Search& search = searches_[view];
+    if (const std::size_t sources = commits().origins_of(view).size() + shown.size(); search.sources != sources)
+      search = {sources};
+    search.next = next_unapplied(view, shown, search.next);
+    for (const std::int64_t age : unapplied_ages(view, shown, 1)) unapplied_.push_back(age);
+  }
+}
+
+std::optional<FigureRange> ProjectionMeasure::range(std::string_view metric, std::string_view statistic,
+                                                    std::span<const OpenRequest> /*open*/) const {
+  if (metric != "projection_lag") return std::nullopt;
+  std::vector<std::int64_t> ages;
+  for (const auto& [view, shown] : shown_) {
+    const std::vector<std::int64_t> own = unapplied_ages(view, shown, commits().all().size());
+    // The oldest is a sample already.
+    if (!own.empty()) ages.insert(ages.end(), own.begin() + 1, own.end());
+  }
+  return range_of_unfinished(histogram(metric), statistic, ages, 0);
 }
 
 void ProjectionMeasure::follow_behind(const Record& record) {

@@ -8,6 +8,7 @@
 #include "kit/measure.h"
 #include "kit/window_state.h"
 #include "services/data/commit_history.h"
+#include "services/metrics/open_requests.h"
 
 namespace orrery {
 
@@ -32,7 +33,7 @@ class FollowedCommits {
   std::vector<std::set<NodeId>> origins_;  // by node: the first nodes of these groups
 };
 
-class ProjectionMeasure final : public Measure {
+class ProjectionMeasure final : public Measure, public RequestSampler {
  public:
   using Measure::Measure;
 
@@ -44,6 +45,8 @@ class ProjectionMeasure final : public Measure {
   void on_finish() override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
   Histogram histogram(std::string_view metric) const override;
+  std::optional<FigureRange> range(std::string_view metric, std::string_view statistic,
+                                   std::span<const OpenRequest> open) const override;
 
  private:
   struct Back {
@@ -60,12 +63,15 @@ class ProjectionMeasure final : public Measure {
   void follow_behind(const Record& record);
   void follow_holes(const Record& record);
   void follow_messages(const Record& record);
-  std::optional<Instant> oldest_unapplied(NodeId view, const Shown& shown);
+  std::size_t next_unapplied(NodeId view, const Shown& shown, std::size_t from) const;
+  // The ages of up to `limit` changes of the window that the view has not applied, oldest first.
+  std::vector<std::int64_t> unapplied_ages(NodeId view, const Shown& shown, std::size_t limit) const;
   const FollowedCommits& commits() const { return history_keeper<ProjectionMeasure>().commits_; }
 
   FollowedCommits commits_;
   std::map<NodeId, Shown> shown_;  // by view
   std::map<NodeId, std::vector<bool>> is_shown_;  // by view and commit, since the view last started
+  std::map<NodeId, std::vector<bool>> was_shown_;  // likewise, since the run started
   std::map<NodeId, Search> searches_;  // by view
   bool has_publishers_ = false;
   FlatTable<Instant> published_;  // by operation: when a broker first stored its message

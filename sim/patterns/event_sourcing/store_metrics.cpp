@@ -3,6 +3,7 @@
 #include "kit/node_kind.h"
 #include "kit/window_state.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
+#include "services/metrics/request_events.h"
 
 namespace orrery {
 
@@ -90,8 +91,8 @@ constexpr Metric kOfCommandHandlers[] = {
     {.name = "load_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help =
-         "Time that a command handler waits for the event store to return the events of one entity, such as an account",
+     .help = "Time that a command handler waits for the event store to return the events of one entity, such as an "
+             "account. A load without a response has no sample, so bound the clients' `latency` as well",
      .samples = {kAggregateLoaded, &Record::b},
      .summary = "p50 p99",
      .caption = {"time to load an aggregate", Aggregation::trailing, Better::lower}},
@@ -143,13 +144,24 @@ constexpr Metric kOfEventHandlers[] = {
      .caption = {"compensation~ sent[ by ]"}},
 };
 
+class CommandsMeasure final : public RequestEventMeasure {
+ public:
+  using RequestEventMeasure::RequestEventMeasure;
+
+ private:
+  std::optional<Duration> length_of(const Record& event) const override {
+    return event.name == kAggregateLoaded.id() ? std::optional(Duration::nanoseconds(event.b)) : std::nullopt;
+  }
+};
+
 }  // namespace
 
 constinit const MetricFamily store_metrics{"an event log",
                                            [](const NodeKind& kind) { return kind.name == "event-store"; }, kOfStores,
                                            make_measure<StoreMeasure>};
 constinit const MetricFamily command_handler_metrics{
-    "event-sourced commands", [](const NodeKind& kind) { return kind.name == "command-handler"; }, kOfCommandHandlers};
+    "event-sourced commands", [](const NodeKind& kind) { return kind.name == "command-handler"; }, kOfCommandHandlers,
+    make_measure<CommandsMeasure>};
 constinit const MetricFamily event_handler_metrics{"events to handle",
                                                    [](const NodeKind& kind) { return kind.name == "event-handler"; },
                                                    kOfEventHandlers, make_measure<HandlerMeasure>};

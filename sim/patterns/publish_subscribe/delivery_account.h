@@ -74,6 +74,12 @@ class DeliveryAccount {
   std::int64_t filtered() const { return filtered_; }
   // Of the messages that nobody has begun, when the oldest was stored.
   std::optional<Instant> oldest_waiting() const;
+  // After update_losses(): the messages that a group has not processed, once for each such group.
+  struct Unprocessed {
+    std::vector<const Message*> pending;  // waiting or in progress
+    std::vector<const Message*> failed;   // lost or given up
+  };
+  Unprocessed unprocessed() const;
 
   // When the oldest message was stored that the node's subscription has neither finished, given up nor lost.
   std::optional<Instant> oldest_unfinished(NodeId node);

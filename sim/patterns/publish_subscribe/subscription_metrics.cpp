@@ -12,6 +12,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/delivery_account.h"
 #include "patterns/publish_subscribe/handout_events.h"
+#include "services/metrics/request_events.h"
 
 namespace orrery {
 
@@ -65,10 +66,13 @@ constexpr Metric kOfSubscriptions[] = {
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "End-to-end latency from publishing a message until a group of consumers or subscribers first finishes "
-             "processing it. For a message from a relay, service or consumer, it starts with the client's request",
+             "processing it. For a message from a relay, service or consumer, it starts with the client's request. A "
+             "bound counts an unprocessed message with its age. It counts a lost or dead-lettered one as too slow, "
+             "unless it is `for successes`",
      .summary = "p50 p99",
      .by_phase = "p99",
-     .caption = {"delivery time[ to ]", Aggregation::trailing, Better::lower}},
+     .caption = {"delivery time[ to ]", Aggregation::trailing, Better::lower},
+     .omits_failures = true},
     {.name = "lag",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
@@ -108,7 +112,7 @@ constexpr Metric kOfSubscriptions[] = {
      .caption = {"total time without a consumer[ in ], summed over partitions", Aggregation::total, Better::lower}},
 };
 
-class SubscriptionMeasure final : public Measure {
+class SubscriptionMeasure final : public Measure, public RequestSampler {
  public:
   SubscriptionMeasure(NodeSet nodes, Window window)
       : Measure(std::move(nodes), window), account_([this](NodeId node) { return this->nodes().contains(node); }) {}
@@ -159,7 +163,25 @@ class SubscriptionMeasure final : public Measure {
     return rebalance_time_.summary();
   }
 
+  std::optional<FigureRange> range(std::string_view metric, std::string_view statistic,
+                                   std::span<const OpenRequest>) const override {
+    return metric == "delivery_time" ? delivery_range(statistic, false) : std::nullopt;
+  }
+  std::optional<FigureRange> range_with_failures(std::string_view, std::string_view statistic,
+                                                 std::span<const OpenRequest>) const override {
+    return delivery_range(statistic, true);
+  }
+
  private:
+  std::optional<FigureRange> delivery_range(std::string_view statistic, bool counts_failures) const {
+    const auto is_in_window = [this](const DeliveryAccount::Message* one) { return window().contains(one->published); };
+    const DeliveryAccount::Unprocessed unprocessed = account_.unprocessed();
+    std::vector<std::int64_t> ages;
+    for (const DeliveryAccount::Message* message : unprocessed.pending)
+      if (is_in_window(message)) ages.push_back((end() - message->published).nanoseconds());
+    return range_of_unfinished(delivery_time_.summary(), statistic, ages,
+                               counts_failures ? std::ranges::count_if(unprocessed.failed, is_in_window) : 0);
+  }
   void on_event(const Record& event) {
     if (event.name == kRebalanceEnded.id() && nodes().contains(event.peer)) rebalance_time_.add(event.time, event.c);
     if (event.name == kHandedOut.id() && nodes().contains(event.peer)) handed_out_[event.a] = event.time;
@@ -178,7 +200,8 @@ class SubscriptionMeasure final : public Measure {
     if (done.is_repeated)
       handled_again_.add(when);
     else
-      delivery_time_.add(when, (when - done.message->published).nanoseconds());
+      delivery_time_.add(window().date_of_request(done.message->published, when),
+                         (when - done.message->published).nanoseconds());
   }
   void on_reassignment(const DeliveryAccount::Reassignment& change, Instant when) {
     const std::pair partition(change.group, change.partition);

@@ -1,8 +1,8 @@
 #include "patterns/strangler_fig/strangler_metrics.h"
 
-#include "kit/measure_events.h"
 #include "kit/node_kind.h"
 #include "patterns/strangler_fig/strangler_events.h"
+#include "services/metrics/request_events.h"
 
 namespace orrery::strangler {
 
@@ -90,9 +90,9 @@ constexpr Metric kOfControllers[] = {
      .finding = "{group} rolled back {amount} release{s}"},
 };
 
-class RoutesMeasure final : public EventMeasure {
+class RoutesMeasure final : public RequestEventMeasure {
  public:
-  using EventMeasure::EventMeasure;
+  using RequestEventMeasure::RequestEventMeasure;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (metric == "new_share") return quotient_of(new_.total(), new_.total() + old_.total());
     if (metric == "answers_differ") return quotient_of(differed_.total(), compared_.total());
@@ -103,6 +103,13 @@ class RoutesMeasure final : public EventMeasure {
  private:
   bool reads_event(NameId name) const override {
     return CountedEvents(kToNew, kToOld, kCompared, kNoiseCompared).contains(name);
+  }
+  std::optional<Duration> length_of(const Record& event) const override {
+    return event.name == kHeldUp.id() ? std::optional(Duration::nanoseconds(event.b)) : std::nullopt;
+  }
+  bool is_beginning(const Record& event) const override { return CountedEvents(kToNew, kToOld).contains(event.name); }
+  bool is_ending(const Record& event) const override {
+    return CountedEvents(kCompared, kNoiseCompared, kWronglyAnswered, kHalfWritten).contains(event.name);
   }
   void on_event(const Record& event) override {
     if (event.name == kToNew.id()) new_.add(event.time);

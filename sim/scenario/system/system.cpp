@@ -390,13 +390,17 @@ void check_ties(LoadContext& load, const std::vector<const YamlEntry*>& entries,
   }
 }
 
-void warn_of_unwindowed_guards(LoadContext& load, const YamlEntry& entry, const GroupSpec& group) {
-  for (const MetricGuard& guard : metric_guards_of(group).value_or(std::vector<MetricGuard>()))
-    if (guard.metric->is_final)
-      load.reporter.warning(
-          culprit_place(entry.value, std::string(kMetricGuardsSetting), entry.key_place),
-          fmt::format("group '{}': guards.window does not apply to '{}', which covers the whole run so far", group.name,
-                      guard.metric->name));
+void check_guard_windows(LoadContext& load, const YamlEntry& entry, const GroupSpec& group) {
+  for (const MetricGuard& guard : metric_guards_of(group).value_or(std::vector<MetricGuard>())) {
+    if (!guard.metric->is_final) continue;
+    const Place place = culprit_place(entry.value, std::string(kMetricGuardsSetting), entry.key_place);
+    const std::string text = fmt::format("group '{}': guards.window does not apply to '{}', which covers the whole run "
+                                         "so far", group.name, guard.metric->name);
+    if (group.values.has("guards.window"))
+      load.reporter.error(place, text, "remove guards.window or this guard");
+    else
+      load.reporter.warning(place, text);
+  }
 }
 
 std::shared_ptr<const SystemGraph> graph_of(const std::vector<ReadGroup>& groups) {
@@ -431,7 +435,7 @@ void link_groups(LoadContext& load, const std::vector<const YamlEntry*>& entries
                         fmt::format("group '{}': {}", group->name, text));
   }
   for (std::size_t at = 0; at < groups.size(); ++at)
-    warn_of_unwindowed_guards(load, *entries[at], system->groups()[at]);
+    check_guard_windows(load, *entries[at], system->groups()[at]);
 }
 
 }  // namespace

@@ -1,10 +1,10 @@
 #include "services/metrics/service_metrics.h"
 
 #include "core/check.h"
-#include "kit/measure_events.h"
 #include "kit/node_kind.h"
 #include "services/calls/call_events.h"
 #include "services/metrics/duplicate_effects.h"
+#include "services/metrics/request_events.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 
@@ -147,7 +147,7 @@ constexpr Metric kOfRequests[] = {
     {.name = "errors",
      .unit = MetricUnit::count,
      .help = "Number of requests that a service failed because of its error_rate or an outage fault; failures of its "
-             "dependencies are not counted",
+             "dependencies are not counted. Each counts at the time of its response",
      .counts = {kErrorAnswered},
      .summary = "figure",
      .by_phase = "figure",
@@ -186,9 +186,9 @@ constexpr Metric kOfQueues[] = {
      .caption = {"request~ queued", Aggregation::total, Better::lower}},
 };
 
-class CallsMeasure final : public EventMeasure {
+class CallsMeasure final : public RequestEventMeasure {
  public:
-  using EventMeasure::EventMeasure;
+  using RequestEventMeasure::RequestEventMeasure;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (metric == "calls") return calls_.total();
     if (metric != "attempts_per_call") return EventMeasure::figure(metric, statistic);
@@ -204,10 +204,14 @@ class CallsMeasure final : public EventMeasure {
   }
   // A call is counted with its first attempt, sent or refused, or where it comes to none: it was too late for any, or
   // the cache knew the answer.
+  static bool begins_call(const Record& event) {
+    return (kAttempts.contains(event.name) && event.b == 1) || (event.name == kGaveUp.id() && event.b == 0) ||
+           event.name == kCacheHit.id();
+  }
+  bool is_beginning(const Record& event) const override { return begins_call(event); }
+  bool is_ending(const Record& event) const override { return CountedEvents(kGaveUp, kFellBack).contains(event.name); }
   void on_event(const Record& event) override {
-    if ((kAttempts.contains(event.name) && event.b == 1) || (event.name == kGaveUp.id() && event.b == 0) ||
-        event.name == kCacheHit.id())
-      calls_.add(event.time);
+    if (begins_call(event)) calls_.add(event.time);
   }
 
   Count calls_{window()};
@@ -230,9 +234,9 @@ class ArrivalsMeasure final : public Measure {
   Count requests_{window()};
 };
 
-class RequestsMeasure final : public EventMeasure {
+class RequestsMeasure final : public RequestEventMeasure {
  public:
-  using EventMeasure::EventMeasure;
+  using RequestEventMeasure::RequestEventMeasure;
   void on_system(const SystemGraph& system) override { effects_.set_system(system); }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (metric == "double_effects") return double_effects_.total();
@@ -241,6 +245,10 @@ class RequestsMeasure final : public EventMeasure {
 
  private:
   bool reads_event(NameId name) const override { return name == kEffectApplied.id(); }
+  std::optional<Duration> length_of(const Record& event) const override {
+    constexpr CountedEvents kAfterWait{kCodelDropped, kRequestExpired, kLockAwaited};
+    return kAfterWait.contains(event.name) ? std::optional(Duration::nanoseconds(event.b)) : std::nullopt;
+  }
   void on_event(const Record& event) override {
     if (event.name != kEffectApplied.id()) return;
     const bool is_double =
