@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(orrery VERSION 0.5.0 LANGUAGES CXX)
+project(orrery VERSION 0.6.0 LANGUAGES CXX)
 
 option(ORRERY_TESTS "Build the tests (needs Catch2 and RapidCheck)" OFF)
 option(ORRERY_SEPARATE_TESTS "Compile each file of the tests on its own" OFF)

@@ -17,7 +17,7 @@ install(CODE "
   endif()
   file(INSTALL \${manual} DESTINATION \${CMAKE_INSTALL_PREFIX}/share/orrery)" COMPONENT cli)
 install(DIRECTORY build/site DESTINATION share/orrery COMPONENT cli OPTIONAL PATTERN .orrery-site EXCLUDE)
-install(FILES LICENSE DESTINATION share/orrery COMPONENT cli)
+install(FILES CHANGELOG.md LICENSE DESTINATION share/orrery COMPONENT cli)
 install(FILES sim/package/copyright DESTINATION share/doc/orrery COMPONENT cli)
 
 if(ORRERY_GUI)

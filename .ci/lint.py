@@ -18,7 +18,7 @@ from pathlib import Path
 import tidy_cache
 
 BASELINE = "f0f4e28"
-LAST_RELEASE = "d752f762"
+LAST_RELEASE = "6fd3858f"
 ROOT = Path(__file__).resolve().parents[1]
 LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".js": "node", ".mjs": "node", ".sh": "sh", ".bash": "sh"}
 # Only Debian's own Node.js looks in NODE_PATH by default.

@@ -1,9 +1,10 @@
-"""Every name in released/names.txt still works, under its own declaration or as an alias."""
+"""Every name in released/names.txt still works, under its own declaration or as an alias, or has an upgrade step."""
 import hashlib
+import re
 import unittest
 
 import suite
-from harness import WINDOW
+from harness import ROOT, WINDOW
 from public_names import PublicNames, released_names
 
 # The length of the list at each release, and the SHA-256 of those lines. Add a row for a release; never change one.
@@ -11,11 +12,15 @@ RELEASES = [(3498, "d1c803a75da0691ea0dc82d09b537b9d14e0303a88f6c3b449096b503554
             (4947, "7cf45067b4ecad482bf7c085a9c456080fcccd4212838fab71155b5179cbeb00"),
             (6103, "3c72ff4e8c91d5b3de75bab491c77aa33d4b992a186c18f4039b6218e819c8e9"),
             (6518, "a87ce5b3c46db8ba05bf2c177468ce27868e72cdcb7137b8189a81319bbdea8e"),
-            (7752, "fc269fa93c05e3a4c3b5f5624d26abc21045af33284eb6aab02ac58050b8fbeb")]
+            (7752, "fc269fa93c05e3a4c3b5f5624d26abc21045af33284eb6aab02ac58050b8fbeb"),
+            (8206, "0ca919ba283f75ea81d0aa4549f58692fa2c84436bdfff9ab7d01b929cd36eab")]
+# The names that no longer exist, as patterns, each with words of its step in CHANGELOG.md.
+REMOVED = {r"json .*\.(outcome|baseline|before|after)\.redelivered": "`outcome.redelivered`"}
 
 
 def released(category):
-    return [line.split(" ", 1)[1] for line in released_names() if line.startswith(category + " ")]
+    return [line.split(" ", 1)[1] for line in released_names()
+            if line.startswith(category + " ") and not any(re.fullmatch(pattern, line) for pattern in REMOVED)]
 
 
 class Names(PublicNames):
@@ -25,6 +30,10 @@ class Names(PublicNames):
     def test_the_list_is_append_only(self):
         for length, digest in RELEASES:
             self.assertEqual(hashlib.sha256("\n".join(released_names()[:length]).encode()).hexdigest(), digest)
+
+    def test_each_removed_name_has_an_upgrade_step(self):
+        for words in REMOVED.values():
+            self.assertIn(words, (ROOT / "CHANGELOG.md").read_text())
 
     @suite.sampled
     def test_commands_and_flags(self):

@@ -33,7 +33,8 @@ run_for: 20s
 system:
   p: { kind: publisher, publishes_to: bus, arrivals: constant rate=5/s }
   bus: { kind: broker, partitions: 2 }
-  one: { kind: consumer, count: 2, like: kafka, subscribes_to: bus, session: 8s, heartbeat: 500ms }
+  one: { kind: consumer, count: 2, like: kafka, subscribes_to: bus, session: 8s, heartbeat: 500ms,
+         commit_every: 0ms }
 faults:
   - { at: 6s, crash: one-1 }
 """
@@ -72,7 +73,8 @@ class Presets(ProgramTest):
         self.assertLess(success_rate(), 0.8)
         self.assertEqual(success_rate("--set=system.proxy.common_http_protocol_options={ idle_timeout: 4s }"), 1)
         self.assertEqual(success_rate(bare), success_rate())
-        self.assertRegex(self.orrery("run", "s.yaml", bare).stderr, "(?s)warning: 'idle_timeout'.*common_http_protocol")
+        self.assertRegex(self.orrery("run", "s.yaml", bare, codes=(1,)).stderr,
+                         "(?s)warning: 'idle_timeout'.*common_http_protocol")
 
     def test_a_warning_hides_no_error(self) -> None:
         file = self.scenario(PROXY + "like: nginx, fail_timeout: 1500ms, proxy_next_upstream: http_418")

@@ -12,11 +12,12 @@ from collections import defaultdict
 from pathlib import Path
 
 import suite
-from harness import RELEASES, ROOT, ProgramTest
+from harness import RELEASED, RELEASES, ROOT
+from upgrade_steps import UpgradeTest
 
 SOLUTIONS = {"sharded-store": "course_project/solution"}
 
-# Each file exited with 0 in its release. These now differ, by a correction that docs/look-up/upgrading.md lists.
+# Each file exited with 0 in its release. These need a step of CHANGELOG.md that upgrade_steps.py cannot take for them.
 EXIT_CODES = {
     ("b23dc4a", "circuit-breaker/hung-probes"): 1,
     ("f0f4e28", "circuit-breaker/hung-probes"): 1,
@@ -35,7 +36,13 @@ def with_inputs(file):
     return files
 
 
-class ReleasedFiles(ProgramTest):
+def released_fingerprints(release: str, name: str) -> list[str]:
+    """Each line has FOLDER/SCENARIO, a variant if there is one, and the fingerprint."""
+    lines = (RELEASED / f"fingerprints.{release}.txt").read_text().splitlines()
+    return [words[-1] for words in map(str.split, lines) if words[0] == name]
+
+
+class ReleasedFiles(UpgradeTest):
     part = ""
 
     def setUp(self) -> None:
@@ -75,7 +82,15 @@ class ReleasedFiles(ProgramTest):
             for index, (release, file) in enumerate(copies):
                 if not suite.IS_CI_SAMPLE or index == turn % len(copies) or (release, name) in EXIT_CODES:
                     with self.subTest(release=release, file=file.name):
-                        self.orrery("run", file, "--quiet", codes=(EXIT_CODES.get((release, name), 0),))
+                        self.check_scenario(release, name, file)
+
+    def check_scenario(self, release: str, name: str, file: Path) -> None:
+        if (release, name) in EXIT_CODES:
+            report = self.json("run", file, codes=(EXIT_CODES[release, name],))
+        else:
+            report = self.check_passes_after_upgrade(file)
+        if release == RELEASES[-1] and (expected := released_fingerprints(release, name)):
+            self.assertEqual([run["fingerprint"] for run in report["runs"]], expected)
 
     def check_lessons(self, release, folder):
         for file in sorted(folder.glob("*.yaml")):
@@ -113,7 +128,7 @@ class ReleasedFiles(ProgramTest):
                     self.orrery("import", file, "-o", draft)
                     self.assertIn(": valid", self.orrery("validate", draft).stdout)
 
-    def test_each_file_keeps_its_exit_code(self):
+    def test_each_file_passes_after_the_upgrade_steps(self):
         """At least one file of each folder runs, as a copy outside the library."""
         checks = {"lessons": self.check_lessons, "exercises": self.check_exercises, "traces": self.check_traces}
         check = checks.get(self.part)

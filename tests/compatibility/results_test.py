@@ -166,6 +166,22 @@ class ResultsWithFactors(ResultsOfFormat2):
         self.assertEqual(self.sql(OLD, factors), before)
 
 
+class ResultsWithOlderNames(ProgramTest):
+    def test_the_stored_command_keeps_the_released_runs_and_gets_the_same_figures(self) -> None:
+        self.unpack("results.6fd3858f.sqlite", OLD)
+        (name, text, command), = self.sql(OLD, "SELECT name, text, command FROM scenarios, batch")
+        runs, figures = (self.sql(OLD, f"SELECT * FROM {table}") for table in ("runs", "figures"))
+        # The run is the same, but the requests that fail before its first election now need an accept line.
+        printed = self.orrery("rerun", "old", "--level", "1s", "--seed", 1, codes=(1,)).stdout
+        self.assertRegex(printed, rf"accept: \[failed requests at admin\](?s:.*){runs[0][4]}")
+        self.write(name, text)
+        done = self.orrery(*shlex.split(command)[1:], "--out=old")
+        self.assertRegex(done.stderr, r"not reused.*0\.5\.0")
+        self.assertEqual(self.sql(OLD, "SELECT * FROM runs WHERE level < 3"), runs)
+        self.assertEqual(self.sql(OLD, "SELECT * FROM figures"),
+                         figures + [(measure, level + 2, *rest) for measure, level, *rest in figures])
+
+
 class ResultsOfATuning(ProgramTest):
     def setUp(self) -> None:
         super().setUp()
@@ -196,7 +212,9 @@ class ResultsOfATuning(ProgramTest):
         done = self.orrery(*shlex.split(command)[1:], "--out=old")
         self.assertRegex(done.stderr, r"not reused.*0\.4\.0 \(d752f76\)")
         self.assertIn("The winner is timeout 60ms, max_attempts 3", done.stdout)
-        self.assertEqual(self.rows(*kept, *answer), before)
+        for rows, released in zip(self.rows(*kept, *answer), before):
+            # A table can gain columns.
+            self.assertEqual([row[:len(released[0])] for row in rows], released)
 
     @suite.slow
     @suite.long

@@ -8,8 +8,9 @@ RECORDS = {"first-election.v1.orrery": 130, "first-trip.v1.orrery": 819, "first-
            "wrong-balance.v2.orrery": 1047, "first-rebalance.8cae1942.orrery": 462,
            "first-migration.574100d4.orrery": 1646, "first-stale-read.9165588a.orrery": 501,
            "first-stale-read.packed.9165588a.orrery": 501, "first-replay.d752f762.orrery": 148,
-           "first-replay.packed.d752f762.orrery": 148}
-# Slow start delays the chunks that this run copies; see docs/look-up/upgrading.md.
+           "first-replay.packed.d752f762.orrery": 148, "older-names.6fd3858f.orrery": 3876,
+           "older-names.packed.6fd3858f.orrery": 3876}
+# Slow start delays the chunks that this run copies.
 CORRECTED = {"first-rebalance.8cae1942.orrery"}
 SAMPLE = dict(suite.sample(RECORDS.items(), 5))
 

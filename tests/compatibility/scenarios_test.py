@@ -2,19 +2,20 @@
 from pathlib import Path
 
 import suite
-from harness import RELEASED, RELEASES, ProgramTest
-from released_files_test import EXIT_CODES
+from harness import RELEASED, RELEASES
+from upgrade_steps import UpgradeTest
 
 
 def fingerprints_in(path):
     return {name: rest for name, *rest in map(str.split, path.read_text().splitlines()) if name != "#"}
 
 
-class Scenarios(ProgramTest):
+class Scenarios(UpgradeTest):
     @suite.slow
     @suite.sampled
     def test_every_released_file_is_valid(self):
-        counts = {"b23dc4a": 50, "f0f4e28": 158, "8cae1942": 194, "574100d4": 197, "9165588a": 199, "d752f762": 211}
+        counts = {"b23dc4a": 50, "f0f4e28": 158, "8cae1942": 194, "574100d4": 197, "9165588a": 199, "d752f762": 211,
+                  "6fd3858f": 211}
         for release in suite.sample(RELEASES, len(RELEASES)):
             files = sorted(file for file in self.unpack_scenarios(release).glob("*/*.yaml")
                            if file.parent.name not in ("challenges", "lessons"))
@@ -39,14 +40,13 @@ class Scenarios(ProgramTest):
         expected |= fingerprints_in(RELEASED.parent / "corrected_fingerprints.txt")
         for name, fingerprints in suite.sample(expected.items(), 16):
             with self.subTest(name):
-                code = EXIT_CODES.get(("f0f4e28", name), 0)
-                runs = self.json("run", scenarios / f"{name}.yaml", codes=(code,))["runs"]
+                runs = self.json("run", scenarios / f"{name}.yaml")["runs"]
                 self.assertEqual([run["fingerprint"] for run in runs], fingerprints)
 
     @suite.long
     def test_versioned_row(self):
         backoff = self.unpack_scenarios("b23dc4a") / "experiments/backoff.yaml"
-        self.assertEqual(self.json("run", backoff)["verdict"], "held")
+        self.check_passes_after_upgrade(backoff)
         self.orrery("run", backoff, "--variant", "full", "--trace", "run.orrery")
         counts = dict(self.sql("run.orrery", "SELECT name, count(*) FROM log WHERE kind = 'event' GROUP BY name"))
         self.assertGreaterEqual(counts["write_conflicted"], 49)

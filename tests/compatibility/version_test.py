@@ -20,9 +20,12 @@ class Version(ProgramTest):
         project = (ROOT / "sim/python/pyproject.toml").read_text()
         self.assertEqual(re.findall(r'(?m)^version = "(.*)"$', project), [self.number()])
 
-    def test_upgrading_lists_every_release_with_its_number(self) -> None:
-        manual = (ROOT / "docs/look-up/upgrading.md").read_text()
-        self.assertEqual(re.findall(r"(?m)^\| [\w ]*?(\d+\.\d+\.\d+) \| (\w+) \| \[", manual),
+    def test_the_changelog_begins_with_this_number(self) -> None:
+        self.assertEqual(re.search(r"(?m)^## (\d.*)", (ROOT / "CHANGELOG.md").read_text())[1], self.number())
+
+    def test_the_changelog_lists_every_release_with_its_number(self) -> None:
+        changelog = (ROOT / "CHANGELOG.md").read_text()
+        self.assertEqual(re.findall(r"(?m)^\| [\w ]*?(\d+\.\d+\.\d+) \| (\w+) \| \[", changelog),
                          [(number, release) for release, number in VERSIONS.items()])
 
     def test_the_harness_names_every_stored_release(self) -> None:

@@ -185,7 +185,7 @@ class Releases(RecordTest):
                 self.assertEqual(stages(f"exercises/{file.parent.name}"), released)
 
     def test_the_manual_names_each_stage_that_is_newer_than_the_first_exercises(self) -> None:
-        manual = (Path(__file__).resolve().parents[2] / "docs/look-up/upgrading.md").read_text()
+        manual = (Path(__file__).resolve().parents[2] / "CHANGELOG.md").read_text()
         first, fixed = (self.unpack_scenarios(release) for release in ("8cae1942", "574100d4"))
         for file in first.glob("exercises/*/exercise.yaml"):
             later = (fixed / file.relative_to(first)).read_text()

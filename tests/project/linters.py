@@ -87,8 +87,8 @@ class Linters(unittest.TestCase):
         self.assertIn(Path("b.js"), lint.changed_files([Path("b.js")], "HEAD"))
 
     def test_changes_count_from_the_last_release(self):
-        upgrading = (lint.ROOT / "docs/look-up/upgrading.md").read_text()
-        self.assertEqual(lint.LAST_RELEASE, re.findall(r"^\|[^|]+\| ([0-9a-f]{7,}) \|", upgrading, re.M)[-1])
+        changelog = (lint.ROOT / "CHANGELOG.md").read_text()
+        self.assertEqual(lint.LAST_RELEASE, re.findall(r"^\|[^|]+\| ([0-9a-f]{7,}) \|", changelog, re.M)[-1])
 
     def test_a_moved_and_then_rewritten_file_stays_exempt(self):
         lint.git("init")

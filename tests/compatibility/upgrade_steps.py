@@ -1,0 +1,52 @@
+"""Takes the steps of CHANGELOG.md for a released scenario that no longer passes, as its user would."""
+import re
+from pathlib import Path
+from typing import Any
+
+from harness import ProgramTest
+
+# A request now counts where it began, so these periods must end before the requests that meet the next change.
+PERIODS = {"retry-storm": ("app, during: 0s..10s", "app, during: 0s..9s"),
+           "metastable-failure": ("user, during: 2s..20s", "user, during: 2s..19s"),
+           "facade-dies": ("browser, during: 10s..15s", "browser, during: 10s..14s")}
+
+
+def for_successes(line: str) -> str:
+    if "metric:" in line:
+        return line.replace("metric:", "for: successes, metric:", 1)
+    return re.sub(r"( +#.*)?$", " for successes", line, count=1)
+
+
+def upgraded(text: str, report: dict[str, Any]) -> str:
+    """Bounds only the successes where failed requests broke a bound, and pastes the printed accept line."""
+    lines = text.splitlines()
+    checks = report["comparisons"] + [check for run in report["runs"] for check in run["expectations"]]
+    for number in {check["line"] for check in checks
+                   if check["verdict"] != "held" and "failed request" in check["figure"]}:
+        lines[number - 1] = for_successes(lines[number - 1])
+    return "\n".join([*lines, report.get("accept_line", ""), ""])
+
+
+class UpgradeTest(ProgramTest):
+    def check_passes_after_upgrade(self, file: Path) -> dict[str, Any]:
+        """Returns the JSON of the file as it was released. The steps must not change what happens in a run."""
+        released = self.json("run", file)
+        if released["verdict"] in ("held", "unchecked"):
+            return released
+        copy = file.with_suffix(".upgraded")
+        copy.write_text(upgraded(file.read_text().replace(*PERIODS.get(file.stem, ("", ""))), released))
+        report = self.json("run", copy)
+        self.assertEqual(*([run["fingerprint"] for run in one["runs"]] for one in (released, report)))
+        self.assertEqual([check for check in report["comparisons"] if check["verdict"] != "held"], [])
+        for run in report["runs"]:
+            if run["verdict"] not in ("held", "unchecked"):
+                self.check_passes_with_optional_faults(copy, run)
+        return released
+
+    def check_passes_with_optional_faults(self, file: Path, run: dict[str, Any]) -> None:
+        paths = ["nemesis" if fault["id"] == "nemesis" else f"faults.{fault['id']}"
+                 for fault in run.get("untested_faults", [])]
+        variant = [f"--variant={run['variant']}"] if run["variant"] else []
+        done = self.orrery("run", file, "--quiet", *variant, *(f"--set={path}.optional=true" for path in paths),
+                           codes=(0, 1, 4))
+        self.assertEqual(done.returncode, 0, f"{variant}\n{done.stdout}{done.stderr}")
