@@ -96,7 +96,8 @@ class Runs(ModuleTest):
 
     def test_never_is_infinite_and_no_value_is_nan(self) -> None:
         options: dict[str, Any] = {"measures": "time_to_recover as never",
-                                   "set": {"run_for": "5s", "faults.down": {"at": "1s", "crash": "server"}}}
+                                   "set": {"run_for": "5s", "faults.down": {"at": "1s", "crash": "server"},
+                                           "accept": "[failed requests]"}}
         self.assertEqual(orrery_sim.run(QUEUE, **options).value("never"), math.inf)
         self.assertEqual(batch(**options).runs.never[0], math.inf)
         options = {"measures": LATENCY, "set": {RATE: "1/h"}}
@@ -214,7 +215,7 @@ class Errors(ModuleTest):
                 function(QUEUE | {"faults": [{"at": "5s", "crash": "server"}]})
             self.assertEqual(caught.filename, __file__)
         with self.assertWarnsRegex(orrery_sim.OrreryWarning, "Still drifting: latency"):
-            batch(set={WORKERS: 1, RATE: "200/s"}, seeds="1..10")
+            batch(set={WORKERS: 1, RATE: "110/s", "run_for": "4s"}, seeds="1..10")
 
     def test_a_missing_or_failing_program(self) -> None:
         for program, text in (("", "not found"), ("nowhere", "cannot start"), ("/bin/false", "exited with 1")):
@@ -237,7 +238,7 @@ class Harm(ModuleTest):
         failed = round(run.value("operations of user") * (1 - run.value("success_rate of user")))
         self.assertEqual(run.findings[["kind", "subject", "amount"]].values.tolist(),
                          [["failed_requests", "user", failed]])
-        self.assertRegex(repr(run), f"held\n  success rate of user: .*\n  {failed} requests from user failed")
+        self.assertRegex(repr(run), f"failed\n  success rate of user: .*\n  {failed} requests from user failed")
 
     def test_a_metric_has_the_value_of_the_same_measure(self) -> None:
         measures = ["success rate of user", "p99 latency of user", "median latency of user"]
@@ -262,9 +263,10 @@ class Harm(ModuleTest):
         self.assertEqual(list(accepted.runs["outcome"]), ["held", "held"])
 
     def test_a_batch_warns_of_the_violations_of_its_own_runs(self) -> None:
+        lossy = self.LOSSY | {"accept": ["failed requests"]}
         with self.assertWarnsRegex(orrery_sim.OrreryWarning, "^2 of 4 runs violate the invariant nothing-lost"):
-            batch(self.LOSSY, vary={"system.db.commit": ["asynchronous", "synchronous"]}, out="r")
-        batch(self.LOSSY, vary={"system.db.commit": ["synchronous"]}, out="r")  # a warning would be an error
+            batch(lossy, vary={"system.db.commit": ["asynchronous", "synchronous"]}, out="r")
+        batch(lossy, vary={"system.db.commit": ["synchronous"]}, out="r")  # a warning would be an error
 
     def test_a_required_target(self) -> None:
         self.assertEqual(batch(target="latency <= 1ms").exit_code, 0)
