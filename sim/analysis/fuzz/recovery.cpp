@@ -6,6 +6,7 @@
 
 #include "core/value_text.h"
 #include "patterns/registry.h"
+#include "text/percent.h"
 
 namespace orrery::fuzz {
 
@@ -109,8 +110,8 @@ std::optional<Shortfall> Activity::shortfall(const Pulse& pulse, Instant end, bo
                              rate, pulse.rate),
                  "metric: goodput", fmt::format("{:.{}f}/s", pulse.rate / 2, pulse.rate < 20 ? 3 : 0));
   if (pulse.is_reliable && succeeded * 100 < ended * (is_strict ? 98 : 89))
-    return found(fmt::format("{}% of the operations of {} succeed, against nearly all without the faults",
-                             succeeded * 100 / ended, group),
+    return found(fmt::format("{} of the operations of {} succeed, against nearly all without the faults",
+                             rounded_percent(static_cast<double>(succeeded) / static_cast<double>(ended)), group),
                  "metric: success_rate", "90%");
   return std::nullopt;
 }
