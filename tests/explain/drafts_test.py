@@ -35,11 +35,12 @@ class Drafts(ProgramTest):
 
     @suite.slow
     def test_the_verdict_counts_unanswered_requests(self) -> None:
+        accept = "accept: [failed requests]\n"
         for options in [], ["--quiet"], ["--metrics"], ["--seeds", "1..2"]:
-            self.assertRegex(self.text("run", DRAFT + hang("4s..20s"), *options, code=1),
+            self.assertRegex(self.text("run", DRAFT + hang("4s..20s") + accept, *options),
                              r"(11|23)\d requests stayed unanswered.* 100.00% \(users\) among the rest")
             self.assertNotIn("unanswered", self.text("run", DRAFT, *options))
-        self.assertIn("stayed unanswered", self.text("run", DRAFT + hang("0s..20s"), code=1))
+        self.assertIn("stayed unanswered", self.text("run", DRAFT + hang("0s..20s") + accept))
 
     def test_usual_retries_do_not_hide_a_slowdown(self) -> None:
         cells = self.json("weak-points", self.write("d.yaml", RETRYING))["cells"]

@@ -26,24 +26,26 @@ double total_harm(const Inquiry& inquiry, const RunOutcome& outcome, const RunOu
   return burden(cost, outcome) - std::min(background, by_chance(outcome));
 }
 
-// Redeliveries that the design has anyway must not hide whether a remedy has removed a loss.
-double usual_repeats(const Inquiry& inquiry, const RunOutcome& outcome, const RunOutcome& untreated) {
-  const auto repeats = [](const RunOutcome& one) {
-    double sum = 0;
-    for (const CostPart& part : one.parts) sum += part.key == "data_duplicated" ? part.amount : 0;
-    return sum;
-  };
-  return inquiry.finding.kind == Harm::lost_data ? std::min(repeats(outcome), repeats(untreated)) : 0;
+// A message that is saved from loss may be delivered twice. That belongs to the price, and does not bring the loss
+// back.
+double redeliveries(const RunOutcome& outcome, const SystemGraph& system) {
+  double sum = 0;
+  for (const CostPart& part : outcome.parts)
+    if (const GroupSpec* group = system.find(part.group);
+        part.key == "data_duplicated" && group != nullptr && group->kind->consumer)
+      sum += part.amount;
+  return sum;
 }
 
-double harm_of(const Inquiry& inquiry, std::size_t position, const Effect& untreated, const Effect& effect) {
+double harm_of(const Inquiry& inquiry, std::size_t position, const Effect& untreated, const Effect& effect,
+               const SystemGraph& system) {
   const Effect::Part& part = effect.findings.at(position);
   const bool has_total = !part.is_beyond_outcome && (counts_requests(part.cost) || part.cost <= Cost::job_runs);
   if (!has_total) return part.amount;
   // A latency that falls by half can leave as many requests above the threshold.
   const double weight = inquiry.finding.kind == Harm::high_latency ? effect.outcome.longest_wait.seconds() : 1;
   return weight * total_harm(inquiry, credited(untreated, effect), untreated.outcome) -
-         usual_repeats(inquiry, effect.outcome, untreated.outcome);
+         (inquiry.finding.kind == Harm::lost_data ? redeliveries(effect.outcome, system) : 0);
 }
 
 std::string new_set_aside_text(const RunResult& before, const RunResult& after) {
@@ -116,9 +118,9 @@ Meeting Family::meeting_of(const Member& member, const Trial& first, const Trial
   Meeting meeting{member.kind, trials::relative_text(member.relative, reruns_.scenario(), reruns_.seed()),
                   whole_effect(first), whole_effect(before), whole_effect(after)};
   const Inquiry& inquiry = inquiries_.at(lead);
-  meeting.harm_first = harm_of(inquiry, lead, meeting.first, meeting.first);
-  meeting.harm_before = harm_of(inquiry, lead, meeting.before, meeting.before);
-  meeting.harm_after = harm_of(inquiry, lead, meeting.before, meeting.after);
+  meeting.harm_first = harm_of(inquiry, lead, meeting.first, meeting.first, reruns_.system());
+  meeting.harm_before = harm_of(inquiry, lead, meeting.before, meeting.before, reruns_.system());
+  meeting.harm_after = harm_of(inquiry, lead, meeting.before, meeting.after, reruns_.system());
   meeting.decision = decision_between(meeting.before, meeting.after);
   meeting.recovers = after.recovers();
   meeting.untreated = before.last.overrides;

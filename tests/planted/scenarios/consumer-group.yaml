@@ -14,3 +14,4 @@ system:
     session: 1s
     heartbeat: 200ms
     request_timeout: 500ms
+accept: [repeated effects at mailer]  # delivery is at least once

@@ -14,3 +14,4 @@ system:
     initial_delay: 100ms
     calls: { controller: { timeout: 200ms, balance: leader } }
   mailer: { kind: consumer, subscribes_to: broker, start_from: earliest, request_timeout: 500ms }
+accept: [repeated effects at mailer]  # delivery is at least once
