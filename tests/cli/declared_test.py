@@ -65,6 +65,7 @@ LINES = {
     ("batch", "--junit"): ["shop.experiment.yaml -o new"],
     ("rerun", "--trace"): ["results"],
     ("fuzz", "--junit"): ["shop.yaml --runs 1 --shrink-runs 0", f"{PROGRAM} --runs 1 --shrink-runs 0"],
+    ("weak-points", "--junit"): ["shop.yaml"],
     ("shrink", "--junit"): [f"shop.yaml {CRASH} --shrink-runs 0"],
     ("gui", "--screenshot"): ["shop.yaml --size 640x400", "lesson.yaml --size 640x400"],
     ("gui", "--gif"): ["run.orrery --until 50ms --view stage --size 320x320"],

@@ -114,9 +114,9 @@ system:
   sink: { kind: consumer, subscribes_to: bus, start_from: earliest, request_timeout: 500ms }
 faults: [{ at: 1s, pause: sink, for: 7s }, { at: 6400ms, crash: bus, for: 1s }]
 variants: [{ id: rare }, { id: often, title: Frequent flushes, set: { system.bus.flush: 100ms } }]
-"""), "--variant", "rare")
+"""), "--variant", "rare", "--runs", 300)
         told = [f"{one['name']}: {one['holds']}" for one in report["remedies"]] + report["runners_up"]
-        self.assertRegex(str(told), "Frequent flushes: It only narrows the window: .* lost")
+        self.assertRegex(str(told), "Frequent flushes: It only narrows the window: with the fault just after bus-1")
         self.assertEqual(report["remedies"][0]["holding"], "cures")
 
     @suite.slow
