@@ -107,6 +107,6 @@ expect:
   - { metric: success_rate, of: reader, during: 6s..8s, at_least: 95% }
   - { metric: success_rate, of: reader, during: 10s..14s, at_most: 60%, variant: stampede }
   - { metric: success_rate, of: reader, during: 10s..14s, at_least: 99%, variant: coalesced }
-accept: [failed requests at author, failed requests at reader]
+accept: [failed requests at author, failed requests at reader, half-done operations at compose-post]
 show:
   hide: [text, user, media, unique-id, url-shorten, user-mention, user-timeline, social-graph, url-db, user-db, timeline-db, graph-db]

@@ -41,5 +41,6 @@ expect:
   - { metric: lost_messages, of: fraud, is: 0 }
   - { metric: delivery_time, stat: p99, of: mail, at_most: 500ms }
   - { metric: lag_time, stat: max, of: statistics, at_least: 1s }
+accept: [repeated effects at billing]
 
 show: { claim: p99 delivery_time of mail }

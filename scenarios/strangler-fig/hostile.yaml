@@ -70,4 +70,5 @@ knobs:
 expect:
   - { invariants: all }
   - { metric: success_rate, of: browser, during: 95s..120s, at_least: 99% }
+accept: [failed requests at browser]
 show: { claim: stale_reads of browser }

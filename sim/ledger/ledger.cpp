@@ -120,6 +120,7 @@ void Ledger::open(const Record& invoked) {
 }
 
 void Ledger::close(const Record& outcome) {
+  refusals_.closed(outcome);
   if (has_sagas_) sagas_.closed(outcome.a, outcome.kind != RecordKind::info);
   half_done_.closed(outcome);
   if (outcome.kind == RecordKind::ok && book_.topology.has_hops()) tracer_.acknowledged({outcome.node, outcome.a});
@@ -159,6 +160,7 @@ void Ledger::acknowledge(Entry& entry, RecordId record) {
 }
 
 void Ledger::step_began(const StepOperation& step) {
+  if (has_sagas_) refusals_.step_began(step);
   if (has_sagas_) sagas_.step_began(step, book_.topology.of(step.caller).source != nullptr);
   if (Entry* entry = book_.find({step.caller, step.operation})) entry->cause = step.cause;
   tracer_.step_began(step);
@@ -184,6 +186,7 @@ void Ledger::step_succeeded(const Origin& origin, bool is_duplicate) {
 // A message can arrive although its call has failed. The entry must then still be there, or it would seem a duplicate.
 void Ledger::step_failed(const FailedStep& step) {
   tracer_.failed(step);
+  if (has_sagas_) refusals_.step_failed(step);
   Entry* entry = step.is_ignored && step.origin.client != step.caller ? book_.find(step.origin) : nullptr;
   if (entry != nullptr && leads_to_brokers(*book_.topology.of(step.caller).group->links[step.call].to)) ++entry->holds;
 }
@@ -448,8 +451,9 @@ void Ledger::handled(NodeId node, const StoredEvent& event, Handling handling) {
   // Only the last of several events settles the obligation.
   const bool is_last = entry == nullptr || is_given_up || completes(*entry, reader, event_id(event));
   const bool is_settled = obligation == nullptr || obligation->is_settled();
-  const bool is_repeated =
-      is_settled && !is_reread && handling == Handling::processed && book_.topology.of(node).counts_duplicates;
+  // The write of a reconciler or a backfill never had an entry, so the lack of one does not show a repetition.
+  const bool is_repeated = is_settled && !is_reread && handling == Handling::processed &&
+                           book_.topology.of(node).counts_duplicates && book_.nodes[index(origin.client)].has_written;
   if (book_.topology.has_hops()) tracer_.handled(node, event, handling, is_repeated);
   if (is_settled) {
     if (is_reread && (entry == nullptr || entry->write.is_acknowledged())) --rereading->left;

@@ -8,6 +8,7 @@
 #include "ledger/book.h"
 #include "ledger/half_done.h"
 #include "ledger/loops.h"
+#include "ledger/refusals.h"
 #include "ledger/sagas.h"
 #include "ledger/tracer.h"
 #include "services/metrics/duplicate_effects.h"
@@ -24,7 +25,7 @@ class Ledger final : public Sink, private Witness, private Journal {
   // After report().
   const LossTimes& loss_times() const { return book_.losses.times(); }
   // By client: the requests that the application has refused.
-  const std::map<NodeId, std::int64_t>& declined() const { return declined_; }
+  const std::map<NodeId, std::int64_t>& declined() const { return refusals_.counts(); }
 
   bool reads_traffic() const override { return false; }
   void on_start(const RunInfo& info) override {
@@ -56,7 +57,7 @@ class Ledger final : public Sink, private Witness, private Journal {
   void handled(NodeId node, const StoredEvent& event, Handling handling) override;
   bool is_owed(const Origin& origin) override;
   void refused(NodeId reader, const StoredEvent& event) override { tracer_.refused(reader, event); }
-  void declined(NodeId client) override { ++declined_[client]; }
+  void declined(NodeId /*client*/) override { refusals_.declined(); }
   void rebuilds(NodeId view, bool is_done) override;
   void had_effect(NodeId service, const Origin& origin, IdempotencyKey key, bool is_promised_once) override;
   void saga_began(NodeId node, IdempotencyKey saga, const Origin& cause) override {
@@ -109,7 +110,7 @@ class Ledger final : public Sink, private Witness, private Journal {
   HalfDone half_done_{book_};
   Background background_{book_, tracer_};
   Loops loops_{book_};
-  std::map<NodeId, std::int64_t> declined_;
+  Refusals refusals_;
   bool has_sagas_ = false;
   Instant last_fault_ = Instant::start();  // when one began or ended
 };

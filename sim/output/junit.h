@@ -24,9 +24,6 @@ struct JunitSuite {
   std::vector<JunitCase> cases = {};
 };
 
-// The name of the skipped case that reports damage to data.
-inline constexpr const char* kDamageCase = "the data is not damaged";
-
 // It belongs first in the report of a command that was interrupted, which must not pass.
 JunitSuite interruption_suite();
 

@@ -12,7 +12,6 @@
 #include "kit/captions.h"
 #include "kit/phrase_text.h"
 #include "patterns/registry.h"
-#include "run/harm_watch.h"
 #include "services/metrics/data_report.h"
 
 namespace orrery {
@@ -47,22 +46,6 @@ HarmWords words_of_harm(std::string_view kind) {
   const bool is_damage = metric != nullptr && (metric->harm <= Harm::failed_requests || is_of_leaders(metric->harm) ||
                                                &family_of(*metric) == &data_metrics);
   return {kind, is_damage ? metric->finding : "", kDamageRank};
-}
-
-// Empty if the kind is no damage.
-std::string_view damage_noun(std::string_view kind) {
-  constexpr std::pair<std::string_view, Harm> kOfLedger[] = {
-      {"data_lost", Harm::lost_data},           {"data_ignored", Harm::lost_data},
-      {"data_duplicated", Harm::repeated_data}, {"data_differing", Harm::wrong_data},
-      {"sagas_broken", Harm::wrong_data},       {"sagas_overwritten", Harm::wrong_data}};
-  const Metric* metric = words_of_harm(kind).rank == kDamageRank ? find_metric(kind) : nullptr;
-  Harm harm = metric != nullptr ? metric->harm : Harm::none;
-  if (const Damage* damage = find_damage(kind)) harm = damage->harm;
-  for (const auto& [name, of_ledger] : kOfLedger)
-    if (name == kind) harm = of_ledger;
-  if (kind == HarmCount::kViolations || kind == HarmCount::kExpectedViolations) harm = Harm::violation;
-  const std::optional<SevereHarm> severe = severe_harm_of(harm, kind);
-  return severe && is_damage(*severe) ? harm_nouns()[static_cast<std::size_t>(*severe)] : "";
 }
 
 // Empty if summaries do not tell the finding. Unexpected violations are taken from the invariants, because a finding
@@ -136,20 +119,6 @@ std::vector<HarmCount> harms_of(const RunResult& result) {
 
 bool is_harm_kind(std::string_view kind) { return !words_of_harm(kind).phrase.empty(); }
 
-bool is_damage(const HarmCount& harm) { return !damage_noun(harm.kind).empty(); }
-
-// It names the first group with each sort of damage.
-std::string damage_clause(std::span<const HarmCount> harms) {
-  std::map<std::string_view, std::set<std::string_view>> places;
-  for (const HarmCount& harm : harms)
-    if (is_damage(harm)) places[damage_noun(harm.kind)].insert(harm.subject);
-  std::string text;
-  for (const auto& [noun, groups] : places)
-    text += fmt::format("{}{} {} {}{}", text.empty() ? ", with " : "; ", noun, noun == harm_nouns()[0] ? "of" : "at",
-                        *groups.begin(), groups.size() > 1 ? fmt::format(" and {} more", groups.size() - 1) : "");
-  return text;
-}
-
 std::string HarmTally::Entry::harm_text() const {
   return fill_phrase(words_of_harm(worst.kind).phrase, [&](std::string_view gap) -> std::string {
     return gap == "group" ? worst.subject : gap == "role" ? "leader" : harm_amount_text(*this);
@@ -191,19 +160,6 @@ std::vector<std::string> HarmTally::phrases(std::size_t parts_named) const {
   if (const std::size_t rest = entries_.size() - phrases.size(); rest > 0)
     phrases.push_back(fmt::format("{} more of the same kinds", rest));
   return phrases;
-}
-
-std::string HarmTally::damage_text(std::size_t parts_named) const {
-  std::string text;
-  for (const std::vector<Entry>& parts : harms())
-    if (is_damage(parts.front().worst)) text += (text.empty() ? "" : "; ") + harm_phrase(parts, parts_named);
-  return text;
-}
-
-std::string HarmTally::damage_clause() const {
-  std::vector<HarmCount> worst;
-  for (const std::vector<Entry>& parts : harms()) worst.push_back(parts.front().worst);
-  return orrery::damage_clause(worst);
 }
 
 std::string HarmTally::text(const Paint& paint, const Page& page, std::size_t parts_named) const {

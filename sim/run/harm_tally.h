@@ -35,11 +35,6 @@ std::vector<HarmCount> harms_of(const RunResult& result);
 // Whether the text can be a HarmCount::kind.
 bool is_harm_kind(std::string_view kind);
 
-// As for a SevereHarm.
-bool is_damage(const HarmCount& harm);
-// For a verdict: ", with repeated effects at cards and lost writes at db". Empty if none of the harms is damage.
-std::string damage_clause(std::span<const HarmCount> harms);
-
 // The runs are divided into parts, such as variants or levels. The label of an only part is empty.
 class HarmTally {
  public:
@@ -65,9 +60,6 @@ class HarmTally {
   // A phrase for each harm, which names at most `parts_named` parts. Of many harms, the later ones are only counted,
   // except for the first of each kind.
   std::vector<std::string> phrases(std::size_t parts_named = SIZE_MAX) const;
-  // The phrases of the damage alone, in one line; empty if there is none.
-  std::string damage_text(std::size_t parts_named = SIZE_MAX) const;
-  std::string damage_clause() const;
   // The phrases as lines with the label "Finding".
   std::string text(const Paint& paint, const Page& page, std::size_t parts_named = SIZE_MAX) const;
 

@@ -80,6 +80,16 @@ system:
   server: { kind: raft, count: 3, election_timeout: 150ms..300ms, heartbeat: 50ms }
 faults: [{ at: 4s, crash: server-1, for: 3s }, { at: 4s, crash: server-2, for: 3s }]
 """
+SAGA = """
+system:
+  user: { kind: client, arrivals: constant rate=20/s, mix: { book: 100% }, calls: { agency: { timeout: 2s } } }
+  cars: { kind: service, data: key-value }
+  hotels: { kind: service, data: key-value, error_rate: 50% }
+  agency:
+    kind: service
+    calls: { cars: { timeout: 200ms }, hotels: { timeout: 200ms } }
+    handles: { book: { steps: [{ call: cars, operation: put, undo: delete }, { call: hotels, operation: put }] } }
+"""
 CALM = """
 system:
   user: { kind: client, arrivals: constant rate=20/s, calls: { api: { timeout: 200ms } } }
@@ -171,6 +181,11 @@ class Verdicts(ProgramTest):
         bank = self.json("run", self.scenario(OVERDRAFT.replace(" expects: nothing,", "")))["runs"][0]
         self.assertGreater(bank["outcome"]["declined"], 0.05 * bank["outcome"]["requests"])
         self.assertEqual(bank["verdict"], "held")
+
+    def test_a_saga_that_is_undone_after_a_failure_has_failed(self):
+        result = self.json("run", self.scenario(SAGA))
+        self.assertEqual((result["runs"][0]["outcome"]["declined"], result["accept_line"]),
+                         (0, "accept: [failed requests at user]"))
 
     def test_a_failed_request_is_too_slow(self):
         slow = CALM.replace("{ kind: service }", "{ kind: service, workers: 1000, service_time: exponential mean=1s }")

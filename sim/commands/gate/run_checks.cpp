@@ -23,8 +23,9 @@ GateCheck gate_check(const Check& check, const RunResult& result) {
   if (check.subject != Check::Subject::harm) return gate;
   gate.name = "no " + check.name;
   gate.is_skipped = passes(check.verdict);
-  gate.message = gate.is_skipped ? "accepted: " + check.figure
-                                 : fmt::format("{}\nto tolerate it: {}", check.figure, HarmNames({&result, 1}).accept_line());
+  if (gate.is_skipped) gate.message.insert(0, "accepted: ");
+  if (const std::string line = HarmNames({&result, 1}).accept_line(); !gate.is_skipped && !line.empty())
+    gate.message += "\nto tolerate it: " + line;
   return gate;
 }
 
