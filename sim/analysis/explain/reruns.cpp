@@ -33,6 +33,16 @@ MetricUnit unit_of(const RunFinding& finding) {
   return is_count ? MetricUnit::count : find_metric(finding.evidence)->unit;
 }
 
+// The time without one leader, less the episodes that lie outside the period of `part`.
+double outage_in_period(const RunFinding& part, std::span<const RunFinding> all) {
+  double amount = whole_harm(part, all).amount;
+  for (const RunFinding& one : all)
+    for (const Episode& episode : one.episodes)
+      if (one.is_same_harm(part) && (episode.last <= part.from || episode.begin >= part.until))
+        amount -= static_cast<double>(episode.longest.nanoseconds());
+  return amount;
+}
+
 std::string outcome_text(const Inquiry& inquiry, const RunResult& result) {
   const RunFinding& finding = inquiry.finding;
   if (finding.kind == Harm::missed_expectation) {
@@ -190,6 +200,8 @@ double amount_in(const Inquiry& inquiry, const RunResult* result) {
   if (result == nullptr) return inquiry.amount;
   if (inquiry.gauge) return result->told[*inquiry.gauge].figure.value_or(inquiry.amount);
   if (!finding.profile.empty()) return requests_in_rerun(finding, inquiry.parts, result->findings);
+  if (finding.part > 0 && (finding.kind == Harm::no_leader || finding.kind == Harm::several_leaders))
+    return outage_in_period(finding, result->findings);
   if (const double amount = whole_harm(finding, result->findings).amount; amount > 0) return amount;
   if (finding.kind == Harm::missed_expectation) return check_in(finding, *result).verdict == Verdict::held ? 0 : 1;
   if (finding.kind != Harm::violation) return 0;

@@ -39,6 +39,10 @@ def in_period(finding, others):
 def amount(finding, run):
     """What the other incidents of the original run keep does not count."""
     found = parts(finding, run)
+    if finding["part"] and finding["kind"] in ("no_leader", "several_leaders"):
+        return sum(episode["longest_ns"] for one in found for episode in one["episodes"]
+                   if finding["from_ns"] < episode["last_ns"]
+                   and episode["begin_ns"] < finding.get("until_ns", float("inf")))
     if not finding["profile"]:
         return sum(one["amount"] for one in found)
 
