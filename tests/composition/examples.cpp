@@ -194,10 +194,12 @@ void ExampleSystem::drive(const NodeKind& kind, const Endpoint& group) {
     add(*find_node_kind("read-model"), group.name + "-reader", {}, group.name);
 }
 
+// The run is so short that one election is an outage. Each contract bounds the failures by its own count instead.
 std::string ExampleSystem::text(std::string_view faults) const {
   return fmt::format(
-      "orrery: 1\ntitle: Contract\nrun_for: 4s\nsystem:\n{}faults: [{}{}]\nexpect: [{{ invariants: all }}]\n", groups_,
-      faults_, faults);
+      "orrery: 1\ntitle: Contract\nrun_for: 4s\nsystem:\n{}faults: [{}{}]\nexpect: [{{ invariants: all }}]\n"
+      "accept: [failed requests, failed job runs, leader outages]\n",
+      groups_, faults_, faults);
 }
 
 }  // namespace orrery::test

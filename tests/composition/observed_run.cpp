@@ -141,6 +141,8 @@ std::string verdict_details(const RunResult& result) {
   for (const InvariantFinding& invariant : result.invariants)
     for (const auto* breaches : {&invariant.breaches, &invariant.doubts})
       if (!breaches->empty()) text += invariant.name + ": " + breaches->front().text + "\n";
+  for (const RunHarm& harm : result.harms) text += harm.text + "\n";
+  for (const UntestedFault& fault : result.untested) text += fault.id + ": " + fault.text + "\n";
   return text;
 }
 
@@ -162,6 +164,8 @@ std::string outcome_text(const ObservedRun& run) {
     for (const auto* breaches : {&invariant.breaches, &invariant.doubts})
       if (!breaches->empty()) reasons += fmt::format("{}: {}\n", invariant.name, breaches->front().text);
   }
+  for (const RunHarm& harm : run.result.harms)
+    if (harm.status == RunHarm::Status::unaccepted) reasons += harm.name.text() + "\n";
   std::string text = fmt::format("works, verdict {}\n{}", verdict_text(verdict_of(run.result)), run.diagnostics);
   for (const auto& [state, names] : names_by_state) text += fmt::format("{}: {}\n", state, fmt::join(names, ", "));
   return text + reasons;

@@ -102,9 +102,10 @@ TEST_CASE(
 
 TEST_CASE("a view that loses a change or shows one twice is caught") {
   using Checkpoint = Projector::Checkpoint;
-  CHECK(broken<GoesOnBehindHoles>("page", crashes("another")) == Names{"view-is-fold", "all-shown"});
+  CHECK(broken<GoesOnBehindHoles>("page", crashes("another")) ==
+        Names{"nothing-lost", "view-is-fold", "all-shown", "copies-agree"});
   CHECK(broken<WritesItsPositionApart<Checkpoint::before_view>>("page", crashes("another")) ==
-        Names{"view-is-fold", "all-shown"});
+        Names{"nothing-lost", "view-is-fold", "all-shown"});
   CHECK(broken<WritesItsPositionApart<Checkpoint::after_view>>("page", crashes("another")) == Names{"view-is-fold"});
 }
 
@@ -206,8 +207,8 @@ std::string relayed_store(const std::string& store, const std::string& broker) {
 TEST_CASE("a relay that drops a change is caught, also while the faults go on") {
   for (const std::string reads : {"outbox", "capture"})
     CHECK(broken<DropsAChange>("relay", relays("reads: " + reads)) ==
-          Names{"all-relayed", "view-is-fold", "all-shown"});
-  CHECK(broken<DropsAChange>("relay", relayed_store("raft, count: 3", "topic")).size() == 3);
+          Names{"all-relayed", "view-is-fold", "all-shown", "nothing-lost"});
+  CHECK(broken<DropsAChange>("relay", relayed_store("raft, count: 3", "topic")).size() == 4);
 }
 
 TEST_CASE("a relay that duplicates changes is caught by a view that applies them") {

@@ -310,7 +310,8 @@ TEST_CASE("positions that are committed with results bring one result of each me
 TEST_CASE("what is put aside or was deleted breaks no promise of a consumer, wherever it goes on", "[slow]") {
   for (const std::string from : {"earliest", "latest"}) {
     const std::string text = with(kShortMemory, "FROM", from);
-    CHECK(broken<Consumer>("biller", text, true).empty());
+    // The messages that retention deletes are lost, but not through the consumer.
+    CHECK(broken<Consumer>("biller", text, true) == std::vector<std::string>{"nothing-lost"});
     CHECK(is_caught<CommitsTheOtherWay>("at-least-once-delivery", "biller", text));
   }
 }
@@ -321,13 +322,14 @@ TEST_CASE("a broker that shows messages of open transactions is caught") {
 
 TEST_CASE("sessions of MQTT keep their promises over lost connections, and those that do not are caught") {
   const std::string once = with(kSessions, "QOS", "1"), exactly = with(kSessions, "QOS", "2");
-  CHECK(broken<MqttClient>("dashboard", once, true).empty());
-  CHECK(broken<MqttClient>("dashboard", exactly, true).empty());
-  CHECK(broken<ForgetsPacketIds>("dashboard", exactly) == std::vector<std::string>{"sessions-kept"});
+  // The session's queue overflows, so messages are lost with the right nodes too.
+  CHECK(broken<MqttClient>("dashboard", once, true) == std::vector<std::string>{"nothing-lost"});
+  CHECK(broken<MqttClient>("dashboard", exactly, true) == std::vector<std::string>{"nothing-lost"});
+  CHECK(broken<ForgetsPacketIds>("dashboard", exactly) == std::vector<std::string>{"sessions-kept", "nothing-lost"});
   // What is never acknowledged fills the window: nothing comes any more, which takes a while to tell from a slow way.
   for (const std::string& text : {once, exactly})
     CHECK(broken<NeverSendsAgain>("mosquitto", with(text, "every: 4s", "at: 3s")) ==
-          std::vector<std::string>{"sessions-kept"});
+          std::vector<std::string>{"sessions-kept", "nothing-lost"});
 }
 
 TEST_CASE("a topic that is asked to keep the order within a key does, and one that does not is caught") {
@@ -339,7 +341,7 @@ TEST_CASE("a topic that hands out too many messages, or one that was acknowledge
   CHECK(broken_by<HandoutTopic>("orders").empty());
   CHECK(broken_by<KnowsNoLimit>("orders") == std::vector<std::string>{"hand-outs"});
   CHECK(broken_by<ForgetsAcknowledgements>("orders") == std::vector<std::string>{"hand-outs"});
-  CHECK(broken_by<PassesSomeBy>("orders") == std::vector<std::string>{"none-left-out"});
+  CHECK(broken_by<PassesSomeBy>("orders") == std::vector<std::string>{"none-left-out", "nothing-lost"});
 }
 
 TEST_CASE("the right broker and consumer pass the checkers that the mutants fail, whichever way they commit") {

@@ -162,7 +162,8 @@ TEST_CASE("forty seeds of trouble with the network while slots of a Redis Cluste
   const std::string text = under_load(
       "nemesis: { profile: hostile, kinds: [pause, slow, stall, isolate, partition, loss, delay, duplicate, reorder], "
       "during: 300ms..3500ms, of: shard and router and directory, rate: 300/min, lasts: 20ms..300ms }\n"
-      "expect: [{ invariants: all }, { metric: stale_reads, of: user, is: 0% }]\n",
+      "expect: [{ invariants: all }, { metric: stale_reads, of: user, is: 0% }]\n"
+      "accept: [failed requests]\n",
       "shard, count: 4, hand_over: redis");
   const auto scenario = load_scenario_text({text, "test.yaml", "test.yaml", "", "."});
   REQUIRE(scenario);

@@ -13,3 +13,4 @@ faults:
   - { at: 7s, start: reconciler }
 expect:
   - { metric: handled, of: reader, at_least: 3 }
+  - { metric: data_duplicated, of: reader, is: 0 }
