@@ -282,7 +282,7 @@ std::optional<Expectation> chartedFigure(const std::vector<RankedMetric>& metric
 
 // Only harm makes a run better or worse. Other changes, and the price in workers, are stated without a judgement.
 void setConclusion(FiguresCompared& found, const RunOutcome& before, const RunOutcome& after,
-                const std::vector<RankedMetric>& metrics) {
+                   const std::vector<RankedMetric>& metrics) {
   if (const std::vector<CostChange> changes = compare(before, after); !changes.empty()) {
     found.trend = changes.front().trend;
     for (const CostChange& change : changes) {
@@ -294,8 +294,8 @@ void setConclusion(FiguresCompared& found, const RunOutcome& before, const RunOu
       const double rise = after[change.cost] - before[change.cost];
       const bool isOfPart = !counts_requests(change.cost) && (isWorse ? rise <= 0 : rise >= 0);
       found.conclusion += isOfPart ? fmt::format("{} changed in part, with {} before and {} after.", figure.label,
-                                              figure.before, figure.after)
-                                : changeSentence(figure, isWorse);
+                                                 figure.before, figure.after)
+                                   : changeSentence(figure, isWorse);
     }
   } else if (!metrics.empty() && metrics.front().relevance >= Relevance::felt) {
     found.conclusion = changeSentence(metrics.front().figure, metrics.front().change > 0);

@@ -18,8 +18,8 @@ struct Check {
   std::string name;  // the claim, the invariant, "lost writes at db", or "the fault 'cut'"
   // An accepted harm has held. An invariant that was not exercised and an optional fault are unchecked.
   Verdict verdict = Verdict::unchecked;
-  std::string figure;  // what was found, in words
-  int line = 0;        // of an expectation, in the scenario file
+  std::string figure;      // what was found, in words
+  int line = 0;            // of an expectation, in the scenario file
   bool is_detail = false;  // another check fails for the same reason, so a count leaves this one out
 };
 

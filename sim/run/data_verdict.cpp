@@ -30,10 +30,7 @@ namespace {
 class DataJudge {
  public:
   DataJudge(const Scenario& scenario, std::span<const MetricQuery* const> allowed, RunResult& result)
-      : scenario_(scenario),
-        system_(system_of(scenario.groups.front().values)),
-        allowed_(allowed),
-        result_(result) {}
+      : scenario_(scenario), system_(system_of(scenario.groups.front().values)), allowed_(allowed), result_(result) {}
 
   // A group's invariant can be violated by a loss at the stores behind it, or at those that feed it.
   void mark_expected_losses(const Invariants& invariants) {
@@ -198,7 +195,8 @@ class DataJudge {
       for (const std::string_view metric : difference_metrics())
         if (allows(metric, group.name)) return true;
       for (const std::string_view name : difference_invariants())
-        if (expects_invariant(scenario_, name, true) && std::ranges::count(invariants.groups_violating(name), &group) > 0)
+        if (expects_invariant(scenario_, name, true) &&
+            std::ranges::count(invariants.groups_violating(name), &group) > 0)
           return true;
     }
     if (difference.anomaly == Anomaly::repeated)

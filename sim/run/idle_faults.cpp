@@ -52,7 +52,7 @@ std::string idle_faults_clause(std::span<const RunResult> results) {
       variants.insert(result.variant);
     }
   if (ids.empty()) return {};
-  const std::string text = ids.size() > 1              ? fmt::format("; {} faults were not tested", ids.size())
+  const std::string text = ids.size() > 1               ? fmt::format("; {} faults were not tested", ids.size())
                            : *ids.begin() == kNemesisId ? "; the nemesis injected no fault"
                                                         : fmt::format("; the fault '{}' was not tested", *ids.begin());
   if (variants.size() == results.size()) return text;

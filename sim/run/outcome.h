@@ -25,9 +25,8 @@ enum class Cost : std::uint8_t {
   degraded,     // the highest share of fallbacks or stale reads that a client got
   declined,     // requests that the application refused
 };
-inline constexpr std::array kCosts{Cost::damaged,  Cost::failed,     Cost::job_runs,    Cost::late,
-                                   Cost::behind,   Cost::leadership, Cost::unavailable, Cost::degraded,
-                                   Cost::declined};
+inline constexpr std::array kCosts{Cost::damaged,    Cost::failed,      Cost::job_runs, Cost::late,    Cost::behind,
+                                   Cost::leadership, Cost::unavailable, Cost::degraded, Cost::declined};
 
 constexpr bool counts_requests(Cost cost) {
   return cost == Cost::failed || cost == Cost::late || cost == Cost::declined;

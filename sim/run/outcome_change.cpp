@@ -71,8 +71,8 @@ class CostComparison {
  private:
   // The same failures can be blamed on other faults. Only runs of one length can be compared by their shares.
   bool has_total_moved(Trend trend) const {
-    const double change = before_.length == after_.length ? after_.level(cost_) - before_.level(cost_)
-                                                          : after_[cost_] - before_[cost_];
+    const double change =
+        before_.length == after_.length ? after_.level(cost_) - before_.level(cost_) : after_[cost_] - before_[cost_];
     return change != 0 && direction_of(change) == trend;
   }
 

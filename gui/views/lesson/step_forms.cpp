@@ -269,8 +269,8 @@ void showQuestion(FittedBox& box, LessonScript& script) {
   if (isJudged) {
     const bool isRight = script.isChoiceRight(), isUnanswered = script.chosen().empty();
     const QString correctness = isUnanswered ? QObject::tr("Answer: %1").arg(answerText(question))
-                            : isRight    ? QObject::tr("Right.")
-                                         : QObject::tr("Not quite.");
+                                : isRight    ? QObject::tr("Right.")
+                                             : QObject::tr("Not quite.");
     column.addWidget(slideLabel(correctness, isRight || isUnanswered ? rightInk() : wrongInk(), true));
     for (const QString& text : feedback) column.addWidget(slideLabel(text));
   }

@@ -122,8 +122,9 @@ void print_files_summary(const RunOptions& options, const std::vector<PlannedFil
   if (options.json) return print_line(json);
   std::string text;
   for (const auto& [outcome, count] : counts)
-    text += fmt::format("{} {} {}", text.empty() ? "" : ",", count,
-                        outcome.first == ExitCode::bad_input ? "with an error" : outcome_word(outcome.first, outcome.second));
+    text += fmt::format(
+        "{} {} {}", text.empty() ? "" : ",", count,
+        outcome.first == ExitCode::bad_input ? "with an error" : outcome_word(outcome.first, outcome.second));
   if (const auto damaged = std::ranges::count(files, true, &PlannedFile::has_damage))
     text += fmt::format("; {} with damaged data", damaged);
   print(fmt::format("{}{} scenarios:{}\n", options.quiet ? "" : "\n", files.size(), text));

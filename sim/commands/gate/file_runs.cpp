@@ -79,7 +79,8 @@ void FileRuns::keep_warnings(const RunResult& result) {
     warnings_.insert(result.variant.empty() ? "no expectations set" : "no expectations set for " + result.variant);
   warnings_.insert(result.unmodelled.begin(), result.unmodelled.end());
   for (const Check& check : checks_of(result))
-    if (check.subject == Check::Subject::fault && passes(check.verdict)) warnings_.insert(check.name + ": " + check.figure);
+    if (check.subject == Check::Subject::fault && passes(check.verdict))
+      warnings_.insert(check.name + ": " + check.figure);
   for (const ProgramUse& program : result.programs) warnings_.insert(program.warnings.begin(), program.warnings.end());
   for (const StoryLine& line : result.story)
     if (line.is_warning) warnings_.emplace(kIdleCommand);

@@ -31,11 +31,10 @@ GateCheck gate_check(const Check& check, const RunResult& result) {
 
 }  // namespace
 
-RunChecks::RunChecks(const RunPlan& plan)
-    : plan_(plan), variants_(plan.scenarios.size()), measures_(plan.scenarios) {}
+RunChecks::RunChecks(const RunPlan& plan) : plan_(plan), variants_(plan.scenarios.size()), measures_(plan.scenarios) {}
 
-void RunChecks::add(Histories& histories, std::optional<Check::Subject> section, std::size_t position, std::uint64_t seed,
-                    const GateCheck& check) {
+void RunChecks::add(Histories& histories, std::optional<Check::Subject> section, std::size_t position,
+                    std::uint64_t seed, const GateCheck& check) {
   History& history = histories[{section, position, check.name}];
   const bool is_worse = worse(history.worst.code, check.code) != history.worst.code;
   if (history.runs++ == 0 || is_worse || (history.worst.is_skipped && !check.is_skipped)) {

@@ -39,8 +39,8 @@ class RunChecks final : public RunObserver {
   // By subject, position in the file and name. The completion has no subject, and so comes first.
   using Histories = std::map<std::tuple<std::optional<Check::Subject>, std::size_t, std::string>, History>;
 
-  static void add(Histories& histories, std::optional<Check::Subject> section, std::size_t position,
-                  std::uint64_t seed, const GateCheck& check);
+  static void add(Histories& histories, std::optional<Check::Subject> section, std::size_t position, std::uint64_t seed,
+                  const GateCheck& check);
   CheckSuite suite_of(const Histories& histories, const std::string& variant) const;
 
   const RunPlan& plan_;

@@ -23,8 +23,8 @@ struct ConditionWords {
   std::optional<std::string_view> invariants;  // a name; "all" and kNoDamage need not be views of the text
   std::string_view measure;                    // all that precedes the comparison; empty for invariants
   std::optional<std::string_view> at_least, at_most, is;
-  std::optional<std::string_view> during;  // a window that follows the bound
-  std::optional<std::string_view> name;    // after `as`, before or after the bound
+  std::optional<std::string_view> during;   // a window that follows the bound
+  std::optional<std::string_view> name;     // after `as`, before or after the bound
   std::optional<std::string_view> covered;  // after `for`: "successes"
 
   MeasureWords measure_words() const;

@@ -2,7 +2,6 @@
 // hatched while it migrates, solid afterwards. A shard that joins later gets a lane that fills. Latency comes last.
 #include <algorithm>
 #include <cmath>
-#include <cmath>
 #include <set>
 
 #include <fmt/format.h>
