@@ -65,7 +65,13 @@ std::string failure_reason(const RunResult& result) {
   if (const std::optional<ProgramFailure>& failure = result.program_failure)
     return fmt::format("{} in {} at {}: {}", kProgramInvariant, failure->node, to_text(failure->time),
                        failure->summary);
-  const std::string objection = objection_of(result);
+  // An invariant names its first case, which the expectation about it does not.
+  const std::vector<Check> checks = checks_of(result);
+  const auto violated = std::ranges::find_if(checks, [](const Check& one) {
+    return one.subject == Check::Subject::invariant && one.verdict == Verdict::failed;
+  });
+  const std::string objection =
+      violated != checks.end() ? fmt::format("{}: {}", violated->name, violated->figure) : objection_of(result);
   return objection.empty() ? "" : first_line(objection) + setting_behind(result.data, objection);
 }
 

@@ -274,7 +274,12 @@ void Tracer::conclude(Flow& flow) {
     const bool is_lost = std::ranges::binary_search(flow.obstacles, Obstacle{obstacle.account, Anomaly::lost});
     if (!settled.insert(id).second || (is_in_background && is_lost)) continue;
     DataAnomaly* first = book_.add_anomaly(obstacle.account, obstacle.anomaly, write, act, *info_);
-    if (first != nullptr && is_in_background) first->blame(book_.topology.of(act.node).group->name, kDoesNotWait);
+    if (first == nullptr) continue;
+    const std::string& caller = book_.topology.of(act.node).group->name;
+    if (is_in_background)
+      first->blame(caller, kDoesNotWait);
+    else if (obstacle.anomaly == Anomaly::ignored)
+      first->setting = caller + " goes on after the call has failed (on_failure or on_refusal: ignore)";
   }
 }
 
