@@ -96,13 +96,13 @@ def growth(program, scaled, path, group, scenario):
 
 
 def peak_memory(program, system, seconds):
-    """Peak resident memory of a run under all invariants, in bytes. The run must pass."""
+    """Peak resident memory of a run under all invariants and without findings, in bytes. The run must pass."""
     scenario = {"orrery": 1, "title": "Memory", "run_for": f"{seconds}s", "system": system,
                 "expect": [{"invariants": "all"}]}
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "memory.yaml"
         path.write_text(json.dumps(scenario))
-        with subprocess.Popen([program, "run", path], stdout=subprocess.DEVNULL) as child:
+        with subprocess.Popen([program, "run", path, "--quiet"], stdout=subprocess.DEVNULL) as child:
             _, status, usage = os.wait4(child.pid, 0)
             child.returncode = os.waitstatus_to_exitcode(status)
     if child.returncode != 0:

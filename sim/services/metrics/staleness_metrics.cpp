@@ -62,7 +62,7 @@ bool has_versioned_reads(const GroupSpec& group) {
   const auto reads = [&](const Call& call) {
     return std::ranges::count(group.kind->caller->sends(group.values, call), client_history::kGet) > 0;
   };
-  return has_mix(*group.kind) || (is_worker(*group.kind) && std::ranges::any_of(group.values.calls(), reads));
+  return staleness_metrics.concerns(*group.kind) && std::ranges::any_of(group.values.calls(), reads);
 }
 
 void StalenessMeasure::on_system(const SystemGraph& system) {

@@ -32,7 +32,7 @@ class StalenessMeasure final : public Measure, public RequestSampler {
   Samples age_{window()}, versions_{window()};
 };
 
-// Whether the group is a client with a `mix`, or a consumer or job that calls `get`.
+// Whether the group is a client, consumer or job that sends `get`.
 bool has_versioned_reads(const GroupSpec& group);
 
 extern const MetricFamily staleness_metrics;
