@@ -321,8 +321,9 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         for one in losses:
             self.check_counts(one["text"], result)
         self.assertEqual(self.checked["counts of damage"], 2)
-        report = " ".join(self.orrery("run", file).stdout.split())
-        self.assertIn(f"with {losses[0]['amount']:.0f} writes lost at {losses[0]['subject']};", report)
+        report = " ".join(self.orrery("run", file, codes=(1,)).stdout.split())
+        for one in losses:
+            self.assertIn(f"lost writes at {one['subject']}: {one['subject']} lost {one['amount']:.0f} writes", report)
 
     @suite.slow
     @suite.swept

@@ -114,7 +114,8 @@ class UnfinishedWork(ProgramTest):
                 with self.subTest(verb, reset_after=reset_after):
                     file = self.write("queue.yaml", f"orrery: 1\ntitle: Queue\nrun_for: 100s\nsystem:{QUEUE}"
                                       f"faults: [{{ at: 10s, {verb}: worker-2 }}]\n"
-                                      f"network: {{ stream: {{ reset_after: {reset_after}s }} }}\n")
+                                      f"network: {{ stream: {{ reset_after: {reset_after}s }} }}\n"
+                                      "accept: [repeated effects at worker]\n")
                     trace = f"{verb}-{reset_after}.orrery"
                     self.orrery("run", file, "--set", "system.worker.ack_deadline=15s", "--trace", trace)
                     [[last]] = self.sql(trace, "SELECT max(seconds) FROM log "

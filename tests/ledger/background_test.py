@@ -68,8 +68,9 @@ class BackgroundTest(ProgramTest):
                                    ("on_failure: ignore", "on_failure", "wait: false")):
             settings = [f"system.api.handles.put.steps=[{{ call: news, {step} }}]",
                         "faults=[{ at: 2025ms, kill: news, for: 2s }]"]
-            verdict = " ".join(self.orrery(*self.arguments("publish", settings)).stdout.split("Verdict")[-1].split())
-            self.assertIn("40 writes missing at mail", verdict)
+            text = self.orrery(*self.arguments("publish", settings), "--quiet", codes=(1,)).stdout
+            verdict = " ".join(text.split("Fingerprint")[0].split())
+            self.assertIn("lost writes at mail: 40 writes", verdict)
             self.assertIn(words, verdict)
             self.assertNotIn(other, verdict)
 

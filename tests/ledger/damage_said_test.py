@@ -1,4 +1,4 @@
-"""Every summary names damage, `no damage` forbids it, and durable idempotency keys prevent repeated charges."""
+"""Every summary names accepted damage, `no damage` forbids it, and durable idempotency keys prevent repeated charges."""
 import unittest
 from pathlib import Path
 from xml.etree import ElementTree
@@ -8,20 +8,23 @@ from harness import ProgramTest
 
 DESIGNS = Path(__file__).resolve().parent / "designs"
 CHARGE = DESIGNS / "retried-charge.yaml"
-REPEATED = "with repeated effects at cards"
+REPEATED = "with accepted repeated effects at cards"
 DURABLE = ("--set", "system.cards.durable_idempotency=true")
 FUZZ = ("--drop-faults", "--runs", "30", "--jobs", "1")
 
 
 class DamageSaidTest(ProgramTest):
+    def accepting(self):
+        return self.write("accepting.yaml", CHARGE.read_text() + "accept: [repeated effects at cards]\n")
+
     def text(self, *arguments, codes=(0,)):
         return " ".join(self.orrery(*arguments, codes=codes).stdout.split())
 
-    def forbidding(self, design, form="no damage"):
-        return self.write("forbidding.yaml", f"{design.read_text().split('expect:')[0]}expect: [{form}]\n")
+    def forbidding(self, design, form="no damage", rest=""):
+        return self.write("forbidding.yaml", f"{design.read_text().split('expect:')[0]}expect: [{form}]\n{rest}")
 
     def skipped_damage(self):
-        cases = ElementTree.parse(self.folder / "junit.xml").findall("*/testcase[@name='the data is not damaged']")
+        cases = ElementTree.parse(self.folder / "junit.xml").findall("*/testcase[@name='no repeated effects at cards']")
         return [case.find("skipped").get("message") for case in cases]
 
     def repeated(self, *options):
@@ -29,46 +32,48 @@ class DamageSaidTest(ProgramTest):
         return result["measures"][0]["value"]
 
     def test_one_run_and_its_junit_report(self):
-        self.assertIn("all held, with 35 side effects repeated", self.text("run", CHARGE, "--junit", "junit.xml"))
-        self.assertEqual(self.skipped_damage(), [f"damaged, {REPEATED}: cards processed 35 writes again"])
+        self.assertIn(f"all held, {REPEATED}", self.text("run", self.accepting(), "--junit", "junit.xml"))
+        self.assertEqual(self.skipped_damage(), ["accepted: cards repeated 35 side effects"])
         self.assertIn("Verdict all held Fingerprint", self.text("run", CHARGE, "--junit", "junit.xml", *DURABLE))
         self.assertEqual(self.skipped_damage(), [])
 
     def test_several_seeds_and_scenarios(self):
-        self.assertIn(f"Verdict held at 3 of 3 seeds, {REPEATED}", self.text("run", CHARGE, "--seeds", "1..3"))
-        files = (CHARGE, DESIGNS / "background-killed.yaml", DESIGNS / "background-publish.yaml")
-        text = self.text("run", *files)
-        for words in (f"(1 run, {REPEATED})", "(1 run, with lost writes at db)", "3 held; 2 with damaged data"):
+        file = self.accepting()
+        self.assertIn(f"Verdict held at 3 of 3 seeds, {REPEATED}", self.text("run", file, "--seeds", "1..3"))
+        files = (file, DESIGNS / "background-killed.yaml", DESIGNS / "background-publish.yaml")
+        text = self.text("run", *files, codes=(1,))
+        for words in (f"(1 run, {REPEATED})", "finding: db lost 40 writes", "1 failed; 2 with damaged data"):
             self.assertIn(words, text)
         summary = self.json_lines("run", *files)[-1]
         self.assertEqual([one.get("damaged") for one in summary["files"]], [True, True, None])
 
     @suite.slow
     def test_a_batch(self):
-        batch = ("batch", CHARGE, "--seeds", "1..2", "--jobs", "1")
+        batch = ("batch", self.accepting(), "--seeds", "1..2", "--jobs", "1")
         self.assertRegex(self.text(*batch, "--junit", "junit.xml"), r"cards processed (up to )?\d+ writes again")
-        self.assertIn(REPEATED, self.skipped_damage()[0])
+        self.assertIn(REPEATED, (self.folder / "junit.xml").read_text())
         self.orrery(*batch, "--target", "no damage", "--require-target", "--out", "forbidden", codes=(1,))
 
     @suite.slow
-    def test_a_search_names_damage_without_failing(self):
-        self.assertIn(f"no failure in 30 runs, {REPEATED}", self.text("fuzz", CHARGE, *FUZZ, "--junit", "junit.xml"))
-        self.assertIn(REPEATED, self.skipped_damage()[0])
-        damage = self.json("fuzz", CHARGE, *FUZZ)["variants"][0]["damage"]
+    def test_a_search_names_accepted_damage_without_failing(self):
+        file = self.accepting()
+        self.assertIn(f"no failure in 30 runs, {REPEATED}", self.text("fuzz", file, *FUZZ, "--junit", "junit.xml"))
+        self.assertIn("accepts repeated effects at cards", self.skipped_damage()[0])
+        damage = self.json("fuzz", file, *FUZZ)["variants"][0]["damage"]
         self.assertEqual([(one["metric"], one["of"]) for one in damage], [("data_duplicated", "cards")])
 
     @suite.slow
-    def test_a_search_finds_and_shrinks_forbidden_damage(self):
-        search = ("fuzz", self.forbidding(CHARGE), *FUZZ)
+    def test_a_search_finds_and_shrinks_damage(self):
+        search = ("fuzz", CHARGE, *FUZZ)
         finding, = self.json(*search, "--first", codes=(1,))["findings"]
-        self.assertEqual((finding["name"], finding["example"]["after"]["faults"]), ("no-damage", 1))
-        self.assertIn("no-damage", self.text("run", finding["example"]["file"], "--quiet", codes=(1,)))
+        self.assertEqual((finding["name"], finding["example"]["after"]["faults"]), ("repeated effects at cards", 1))
+        self.assertIn(finding["name"], self.text("run", finding["example"]["file"], "--quiet", codes=(1,)))
         self.assertEqual(self.json(*search, *DURABLE, codes=(0,))["variants"][0]["damage"], [])
 
     def test_both_forms_of_the_expectation(self):
         for form in ("no damage", "{ invariants: no-damage }"):
-            file = self.forbidding(CHARGE, form)
-            self.assertIn("cards processed 35 writes again", self.text("run", file, "--quiet", codes=(1,)))
+            file = self.forbidding(CHARGE, form, "accept: [repeated effects at cards]\n")
+            self.assertIn("cards repeated 35 side effects", self.text("run", file, "--quiet", codes=(1,)))
             self.orrery("run", file, *DURABLE)
 
     @suite.slow

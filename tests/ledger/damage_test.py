@@ -71,7 +71,7 @@ class DamageTest(ProgramTest):
         return sum(account[key] for account in self.result["data"]["accounts"])
 
     @suite.slow
-    def test_damage_is_a_finding_and_fails_only_a_bound_on_its_metric(self):
+    def test_damage_is_a_finding_and_fails_unless_a_bound_allows_it(self):
         for name, metric, group, other, count in (("event-without-commit", DAMAGES[0], "shop", "orders", 40),
                                                   ("each-instance-credits", DAMAGES[1], "accounts", "worker", 200),
                                                   ("endless-echo", DAMAGES[2], "to-west", "east", 20),
@@ -80,7 +80,7 @@ class DamageTest(ProgramTest):
             with self.subTest(name):
                 groups = [group] if name == "topic-loop" else [group, other, f"{group} and {other}"]
                 bounds = ", ".join(f"{{ metric: {metric}, of: {one}, is: {count} }}" for one in groups)
-                self.assertEqual(self.run_design(name), [(metric, group, count)])
+                self.assertEqual(self.run_design(name, codes=(1,)), [(metric, group, count)])
                 self.run_design(name, expect=bounds)
                 self.run_design(name, expect=f"{{ metric: {metric}, is: 0 }}", codes=(1,))
 
@@ -143,7 +143,7 @@ class DamageTest(ProgramTest):
             self.assertEqual(self.total("half_done"), count)
 
     def test_both_totals_of_acknowledged_writes(self):
-        self.run_design("each-instance-credits")
+        self.run_design("each-instance-credits", codes=(1,))
         self.assertEqual([self.result["data"][key] for key in ("acknowledged", "acknowledged_by_accounts")], [100, 400])
 
     def keys_at(self, target):

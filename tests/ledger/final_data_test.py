@@ -81,19 +81,22 @@ class FinalDataTest(ProgramTest):
             self.assertEqual(sum(one["duplicated"] for one in accounts.values()), 0)
 
     def test_no_invariant_holds_beside_a_count_that_contradicts_it(self):
-        self.assertEqual(self.accounts(self.design("shard-retries"), 0)["shard"]["duplicated"], 18)
+        self.assertEqual(self.accounts(self.design("shard-retries"), 1)["shard"]["duplicated"], 18)
         self.assertEqual(self.states["once-over-moves"], "not promised")
         self.accounts(self.design("shard-retries", "{ invariants: once-over-moves }"), 1)
+        self.assertEqual(self.states["once-over-moves"], "violated")
 
     @suite.slow
-    def test_the_verdict_names_what_the_scenario_chose(self):
-        for name, words in (("ignored-write", "80 writes missing at index"),
-                            ("ignored-publish", "40 writes missing at courier"),
-                            ("undo-erases-other-saga", "8 sagas overwritten")):
+    def test_damage_that_follows_from_the_design_fails_too(self):
+        for name, words in (("ignored-write", "lost writes at index: 80 writes"),
+                            ("ignored-publish", "lost writes at courier: 40 writes"),
+                            ("undo-erases-other-saga", "wrong data at shop: shop erased 8 sagas")):
             with self.subTest(name):
-                self.assertIn(f"Verdict all held, with {words}", self.text(name, *FLAWED))
-                self.assertIn("Verdict all held Fingerprint", self.text(name, "--variant", "correct"))
+                self.assertIn(f"failed {words}", self.text(name, *FLAWED))
+                self.assertRegex(self.text(name, "--variant", "correct"),
+                                 "Verdict all held(, with accepted failed requests at user)? Fingerprint")
         self.accounts(self.design("ignored-write", "{ invariants: copies-agree }"), 1, *FLAWED)
+        self.assertEqual(self.states["copies-agree"], "violated")
 
     def test_an_erased_dead_letter_is_lost(self):
         for variant, code, outcome in (("kept", 0, "set_aside"), ("disk-lost", 1, "lost"), ("expired", 1, "lost")):
@@ -109,7 +112,7 @@ class FinalDataTest(ProgramTest):
     @suite.slow
     def test_counts_stay_exact_after_old_flows_and_sagas_are_dropped(self):
         fast = ("--set", "system.user.arrivals=constant rate=1200/s")
-        accounts = self.accounts(self.design("ignored-write"), 0, *FLAWED, *fast, "--set", "system.index.workers=64")
+        accounts = self.accounts(self.design("ignored-write"), 1, *FLAWED, *fast, "--set", "system.index.workers=64")
         missing = accounts["db"]["kept"] - accounts["index"]["kept"]
         self.assertGreater(missing, 2048)
         self.assertEqual((accounts["index"]["ignored"], accounts["index"]["differing"]), (missing, missing))

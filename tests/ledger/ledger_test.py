@@ -13,10 +13,11 @@ SHOP = "{ kind: publisher, publishes_to: bus, arrivals: constant rate=20/s }"
 
 
 class LedgerTest(ProgramTest):
-    def scenario(self, system, faults=(), expect=("{ invariants: all }",), length="6s"):
+    def scenario(self, system, faults=(), expect=("{ invariants: all }",), length="6s", accept=""):
         lines = ["orrery: 1", "title: Test", f"run_for: {length}", "system:"]
         lines += [f"  {name}: {group}" for name, group in system.items()]
         lines += [f"faults: [{', '.join(faults)}]", f"expect: [{', '.join(expect)}]"]
+        lines += [f"accept: [{accept}]"] if accept else []
         return self.write("test.yaml", "\n".join(lines) + "\n")
 
     def design(self, name, *expect):
@@ -54,10 +55,11 @@ class LedgerTest(ProgramTest):
                 for agreeing in filter(None, ("data_lost", metric)):
                     self.assertEqual(self.metric(agreeing, group), lost)
 
-    def test_a_repeated_effect_fails_only_where_it_was_promised_once(self):
+    def test_a_repeated_effect_fails_unless_it_is_expected(self):
         file = DESIGNS / "charged-twice.yaml"
         self.assertEqual(self.accounts(file, 1)["pay"]["duplicated"], self.metric("double_effects", "pay"))
-        self.assertGreater(self.accounts(file, 0, "--set", "system.pay.idempotent=false")["pay"]["duplicated"], 0)
+        self.assertGreater(self.accounts(file, 1, "--set", "system.pay.idempotent=false")["pay"]["duplicated"], 0)
+        self.assertNotIn("effects-once", [one["name"] for one in self.result["invariants"]])
         self.accounts(self.design("charged-twice", "{ invariants: effects-once, is: violated }"), 0)
         bound = "{ metric: double_effects, of: pay, at_least: 1 }"
         self.accounts(self.design("charged-twice", "{ invariants: all }", bound), 0)
@@ -68,10 +70,10 @@ class LedgerTest(ProgramTest):
         for code, words, *expect in (
                 (1, "failed", "{ invariants: nothing-lost }"),
                 (1, "failed", every, "{ metric: commits_lost, of: db, at_most: 5 }"),
-                (0, "24 writes lost at db, as expected", every, "{ invariants: nothing-lost, is: violated }"),
-                (0, "24 writes lost at db, as expected", every, "{ metric: commits_lost, of: db, at_most: 30 }"),
-                (0, "24 writes lost at db, as expected", every, "{ metric: data_lost, of: db, is: 24 }"),
-                (0, "24 writes lost at db; no expectation", "{ metric: success_rate, of: user, at_least: 1% }")):
+                (0, "accepted lost writes at db", every, "{ invariants: nothing-lost, is: violated }"),
+                (0, "accepted lost writes at db", every, "{ metric: commits_lost, of: db, at_most: 30 }"),
+                (0, "accepted lost writes at db", every, "{ metric: data_lost, of: db, is: 24 }"),
+                (1, "failed", "{ metric: success_rate, of: user, at_least: 1% }")):
             with self.subTest(expect=expect):
                 text = self.orrery("run", self.design("failover", *expect), "--quiet", codes=(code,)).stdout
                 self.assertIn(words, text[text.index("Verdict"):])
@@ -82,11 +84,12 @@ class LedgerTest(ProgramTest):
         self.accounts(file, 0)
         self.accounts(file, 1, "--set", "faults.wipe={ at: 8s, crash: main, disk: lose, for: 1s }")
 
-    def test_chosen_at_most_once_is_reported_and_holds(self):
+    def test_chosen_at_most_once_is_damage_but_violates_no_invariant(self):
         mailer = "{ kind: consumer, subscribes_to: bus, start_from: earliest, commit: before, service_time: 200ms }"
         file = self.scenario({"shop": SHOP, "bus": "{ kind: broker, initial_delay: 0ms }", "mailer": mailer},
                              ["{ at: 3s, kill: mailer }"])
-        self.assertTrue(self.accounts(file, 0)["mailer"]["first_loss"]["at_most_once"])
+        self.assertTrue(self.accounts(file, 1)["mailer"]["first_loss"]["at_most_once"])
+        self.assertNotIn("violated", [one["state"] for one in self.result["invariants"]])
 
     def test_correct_designs_hold(self):
         accounts = self.accounts(self.design("two-stores", "{ invariants: all }"), 0)
@@ -107,7 +110,9 @@ class LedgerTest(ProgramTest):
             for disk, code, outcome in (("keep", 0, "pending"), ("lose", 1, "lost")):
                 with self.subTest(kind=kind, disk=disk):
                     system = {"user": USER % "db: { timeout: 1s, retry: {} }", "db": f"{{ kind: {kind} }}"}
-                    db = self.accounts(self.scenario(system, [f"{{ at: 3s, crash: db, disk: {disk} }}"]), code)["db"]
+                    outages = "failed requests at user" + (", leader outages at db" if kind == "raft" else "")
+                    file = self.scenario(system, [f"{{ at: 3s, crash: db, disk: {disk} }}"], accept=outages)
+                    db = self.accounts(file, code)["db"]
                     self.assertEqual(db[outcome], db["acknowledged"])
                     self.assertGreater(db[outcome], 40)
 

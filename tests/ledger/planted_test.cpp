@@ -25,6 +25,7 @@ system:
 faults:
   - { at: 1s, crash: db, for: 100ms }
   - { at: 2s, crash: db, for: 100ms }
+accept: [failed requests at user]
 expect:
   - { invariants: all }
 )";
