@@ -203,8 +203,10 @@ network: { zones: { east: {}, west: {} }, links: [{ between: east <-> west, late
 
     def test_an_expected_invariant_counts_once(self) -> None:
         system = (Path(__file__).parent / "systems" / "rejected-undo.yaml").read_text().split("expect:")[0]
-        file = self.write("system.yaml", system + "expect: [{ invariants: all-or-undone }]")
-        self.assertIn("failed: 1 of 1", self.orrery("run", file, "--until", "15s", codes=(1,)).stdout)
+        file = self.write("system.yaml", system + "accept: [failed requests at traveller]\n"
+                                                  "expect: [{ invariants: all-or-undone }]")
+        # The other check is that of the half-done sagas.
+        self.assertIn("failed: 2 of 2", self.orrery("run", file, "--until", "15s", codes=(1,)).stdout)
 
     def test_an_absent_broker_is_not_in_sync(self):
         self.assertIn("3 of 3 replicas in sync", self.scene(KAFKA, "", 3100)["kafka"])

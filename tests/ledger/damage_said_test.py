@@ -1,4 +1,4 @@
-"""Every summary names accepted damage, `no damage` forbids it, and durable idempotency keys prevent repeated charges."""
+"""Every summary names accepted damage, `no damage` forbids it, and durable keys prevent repeated charges."""
 import unittest
 from pathlib import Path
 from xml.etree import ElementTree
