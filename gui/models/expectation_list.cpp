@@ -64,7 +64,8 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
       if (one.subject == expectation)
         list.lines.push_back({one.verdict, one.name, figureOf(one, *result, scenario)});
       else if (one.subject == harm)
-        list.lines.push_back({one.verdict, (passes(one.verdict) ? "accepted: " : "not accepted: ") + one.name, one.figure});
+        // The findings have its figures.
+        list.lines.push_back({one.verdict, (passes(one.verdict) ? "accepted: " : "not accepted: ") + one.name, {}});
       else if (!passes(one.verdict) && !one.is_detail)
         list.lines.push_back({one.verdict, (one.subject == invariant ? "invariant " : "") + one.name, one.figure});
     }

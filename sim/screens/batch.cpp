@@ -101,8 +101,10 @@ void Batch::read_report(const Json& /*report*/) {
   for (const auto& [seed, result] : results_) harms.add({}, results.emplace_back(result));
   if (Part table = figure_table(outline, results); table.parts.size() > 1) summary_.push_back(std::move(table));
   for (const std::string& phrase : harms.phrases()) add_text(summary_, "Finding: " + phrase);
-  if (const std::string line = HarmNames(results).accept_line(); !line.empty())
-    add_text(summary_, fmt::format("{} {}", word("acceptHint"), line));
+  if (const std::string line = HarmNames(results).accept_line(); !line.empty()) {
+    add_text(summary_, std::string(word("acceptHint")));
+    summary_.push_back(strong(line));
+  }
   std::vector<std::string> notes;
   notes.reserve(errors_.size());
   for (const auto& [seed, why] : errors_) notes.push_back(fmt::format("Seed {}: {}", seed, why));
@@ -140,9 +142,10 @@ std::string Batch::lead_text() const {
     harms.add(result);
   }
   const std::size_t passed = seeds[Verdict::held] + seeds[Verdict::unchecked];
-  std::string words = seeds[Verdict::unchecked] == done
-                          ? fmt::format("Nothing was checked at {} seeds", done)
-                          : fmt::format("{} at {} of {} seeds", seeds[Verdict::unchecked] > 0 ? "Passed" : "Held", passed, done);
+  std::string words =
+      seeds[Verdict::unchecked] == done
+          ? fmt::format("Nothing was checked at {} seeds", done)
+          : fmt::format("{} at {} of {} seeds", seeds[Verdict::unchecked] > 0 ? "Passed" : "Held", passed, done);
   if (state() != State::complete) return words + " so far";
   if (seeds[Verdict::undecided] > 0) words += fmt::format(", undecided at {}", seeds[Verdict::undecided]);
   return passed > 0 ? words + harms.accepted_clause() : words;
@@ -191,7 +194,7 @@ Parts Batch::body() {
     Part& row = parts.back().parts.emplace_back(group(Part::Type::row, {}, std::to_string(first)));
     for (std::uint64_t seed = first; seed < first + kSeedsInRow; ++seed) row.parts.push_back(seed_cell(seed));
   }
-  add_text(parts, "✓ no harm   ~ slight harm   ! accepted harm   ? undecided   × failed", Shade::quiet);
+  add_text(parts, "✓ no harm; ~ slight harm; ! accepted harm; ? undecided; ×\u00a0failed.", Shade::quiet);
   parts.insert(parts.end(), summary_.begin(), summary_.end());
   return parts;
 }

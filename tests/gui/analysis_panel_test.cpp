@@ -2,6 +2,7 @@
 #include <QTextBrowser>
 
 #include "gui/analysed_window.h"
+#include "scenario/loader.h"
 #include "views/common/verdict_button.h"
 #include "views/compare/compare_room.h"
 #include "views/panels/charts.h"
@@ -209,7 +210,9 @@ TEST_CASE("a found failure opens as a copy at its violation, with the causal cha
 
 TEST_CASE("a variant and its found failure are compared by name, each with a curve of its losses (long)") {
   AnalysedWindow one;
-  one.reruns([&] { one.window.open("publish-subscribe/fail-over"); });
+  // Its expectations accept the loss.
+  const std::string shipped = read_scenario_text("publish-subscribe/fail-over").value().text;
+  one.openText(QString::fromStdString(shipped.substr(0, shipped.find("\nexpect:") + 1)));
   one.analyse("random-faults");
   one.reruns([&] { one.click("Watch the failure"); });
   emit one.window.room()->comparisonWanted(0, one.window.room()->branch());
@@ -277,7 +280,7 @@ TEST_CASE("the badge warns of repeated data") {
                       "expect: [{ metric: success_rate, at_least: 1% }]\n",
                   15);
   CHECK(one.window.findChild<VerdictButton*>()->text().toStdString() ==
-        "✗ web repeated 50 side effects; 43 requests failed");
+        "✗ Does not pass: web repeated 50 side effects; 43 requests failed");
 }
 
 TEST_CASE("a search that cannot run says why") {

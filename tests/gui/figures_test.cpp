@@ -59,9 +59,8 @@ TEST_CASE("a typed change of an example keeps the cursor, and one Undo restores 
   editor.code().moveCursor(QTextCursor::EndOfLine);
   editor.code().insertPlainText("0");
   editor.run();
-  REQUIRE(one.settles());
   CHECK(editor.draft().text().contains("# Changed example."));
-  CHECK(one.window.room()->scenarioText() == editor.draft().text());
+  CHECK(QTest::qWaitFor([&] { return one.window.room()->scenarioText() == editor.draft().text(); }, test::kPatienceMs));
   editor.code().textCursor().insertText("0");
   CHECK(editor.draft().text().contains("    workers: 100\n"));
   editor.code().undo();

@@ -105,6 +105,8 @@ void check_claim_values(const ClaimedRun& run, const Group& group, const Metric&
                        nodes_of(run.scenario, group),
                        {begin, part == 13 ? Instant::max() : time},
                        group.values.system()});
+    // A line cannot wait for a request, so it counts each one where it ends.
+    queries.back().window.is_sliding = true;
   }
   Metrics expected(run.scenario.placements.size(), queries);
   Sink* const sinks[] = {&expected};

@@ -79,6 +79,15 @@ WrittenRun writtenInto(QString source, const RunOrder& order) {
   return {qt(text), beside};
 }
 
+// The file of a shipped scenario that was opened with overrides lacks the edit that its run has.
+QString sourceOfDocument(RunRoom& room) {
+  const RunOrder order = room.order();
+  if (room.child() == nullptr || !order.draft.isEmpty() || room.child()->order().draft.isEmpty())
+    return room.scenarioText();
+  const auto file = read_scenario_text(order.scenario.toStdString());
+  return file ? qt(file->text) : room.scenarioText();
+}
+
 std::string withFixedSeed(const QString& text) { return withSeed(text.toStdString(), 0).value_or(text.toStdString()); }
 
 // Another seed alone is not worth a question.
@@ -323,7 +332,7 @@ void EditorDesk::attach(RunRoom& room) {
   const RunOrder order = room.order();
   const WrittenRun shown = writtenInto(room.scenarioText(), order);
   const auto [entry, isNew] =
-      documents_.try_emplace(current_, Document{order, room.scenarioText(), shown.text, !order.draft.isEmpty()});
+      documents_.try_emplace(current_, Document{order, sourceOfDocument(room), shown.text, !order.draft.isEmpty()});
   Document& document = entry->second;
   // A stored run stays as it is, whatever becomes of its scenario.
   if (isNew && !document.isCopy && room.child() != nullptr) document.file = {order.scenario, document.source};

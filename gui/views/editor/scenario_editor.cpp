@@ -135,9 +135,8 @@ void ScenarioEditor::amendText(const QString& text) {
   const QString line = cursor.block().text();
   const int column = cursor.positionInBlock(), scrolled = code_->verticalScrollBar()->value();
   qsizetype alike = code_->toPlainText().split(u'\n').first(cursor.blockNumber()).count(line);
-  cursor.joinPreviousEditBlock();
+  code_->undo();
   replaceText(text);
-  cursor.endEditBlock();
   for (QTextBlock block = code_->document()->begin(); block.isValid(); block = block.next())
     if (block.text() == line && alike-- == 0) cursor.setPosition(block.position() + column);
   code_->setTextCursor(cursor);

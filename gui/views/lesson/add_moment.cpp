@@ -11,6 +11,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 
+#include "editing/changed_example.h"
 #include "models/qt_text.h"
 #include "models/save_file.h"
 #include "output/digest.h"
@@ -131,7 +132,9 @@ tl::expected<QString, QString> AddMomentDialog::nameScenario() {
   const QFileInfo lessonFile(path_);
   const auto isUnchanged = [this](const std::string& name) {
     const auto current = read_scenario_text(name);
-    return current && current->text == head_.source;
+    // A lesson edits a changed example as the window does.
+    return current && (current->text == head_.source ||
+                       withOriginalSetAside(*current, {head_.variant, head_.overrides}) == head_.source);
   };
   const QFileInfo own(qt(head_.path));
   if (!QFileInfo::exists(qt(head_.scenario)) && isUnchanged(head_.scenario)) return qt(head_.scenario);

@@ -50,7 +50,9 @@ class Consequence {
       const RunFinding& worst = caused.front();
       const std::string harm = joined(headline_text(worst), worst.why.empty() ? reaction : worst.why);
       // The large figure can be a total of which this harm is only a part.
-      const bool is_part = !figure.empty() && measures_harm(claim->figure, worst);
+      // A leader without its majority is that harm too, but the figure does not count it.
+      const bool is_part = !figure.empty() && measures_harm(claim->figure, worst) &&
+                           (worst.kind != Harm::no_leader || claim->values.back() >= worst.amount);
       return joined(joined(harm, is_part ? fmt::format("In all, {}.", figure) : ""), other_changes(cost_of(worst)));
     }
     if (!changes_.empty()) {
