@@ -190,8 +190,8 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   });
   const auto refresh = [text, &session, scenario = run_file::scenario_of(session.file())] {
     const ExpectationList list = expectationsOf(session, scenario);
-    text->setHtml(overallHtml(list) + expectationsHtml(list, {Verdict::failed, Verdict::undecided}) +
-                  acceptHtml(list) + findingsHtml(session.file(), list.findings) +
+    text->setHtml(overallHtml(list) + expectationsHtml(list, {Verdict::failed, Verdict::undecided}) + acceptHtml(list) +
+                  findingsHtml(session.file(), list.findings) +
                   expectationsHtml(list, {Verdict::held, Verdict::unchecked, std::nullopt}) +
                   (list.whole ? tr("<h4>This run</h4>") + remarkHtml(qt(list.whole->figure)) : QString()));
   };

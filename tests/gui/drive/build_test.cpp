@@ -232,7 +232,7 @@ TEST_CASE("a system is built by mouse, fails its expectation, and holds it with 
   shop.edit([&] { test::drag(shop.timeline(), {xOf(5_s), track}, {xOf(4_s), track}); });
   shop.edit([&] { test::drag(shop.timeline(), {xOf(5_s) - 2, track}, {xOf(7_s), track}); });
   CHECK_THAT(shop.text(), Catch::Contains("at: 3s, outage: service-2, for: 4s"));
-  CHECK(shop.verdict() == Verdict::held);
+  CHECK(shop.verdict() == Verdict::failed);  // by its outage alone
 
   // The chart's top is 100% and its bottom 50%.
   shop.edit([&] { test::drag(shop.timeline(), {xOf(3_s), 46}, {xOf(7_s), 46}); });
