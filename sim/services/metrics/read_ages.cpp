@@ -128,7 +128,7 @@ std::size_t ReadAges::identify(Key& key, const Open& operation, const Record& ok
 }
 
 ReadAge ReadAges::age_of(const Key& key, const Open& read, std::size_t returned) const {
-  ReadAge age{.key = read.key, .age = {}};
+  ReadAge age{.key = read.key, .age = {}, .began = read.invoked};
   age.is_of_own = knew(read, false, kNoWrite);
   age.is_repeated = knew(read, true, kNoWrite);
   const Write *next = nullptr, *newest = nullptr;

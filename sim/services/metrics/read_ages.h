@@ -32,6 +32,7 @@ struct ReadAge {
   bool is_repeated = false;   // the reader has read a write of the key before
   bool goes_back = false;     // and that write is newer than the answer
   std::int64_t own_version = 0, read_version = 0;  // of the writes that it misses
+  Instant began = {};
 };
 
 // By node, the number of its history. The writes of different stores are unrelated, so only nodes that share data share
