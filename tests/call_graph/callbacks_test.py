@@ -98,7 +98,7 @@ def scenario_text(system: System) -> str:
 class CallbacksTest(ProgramTest):
     def run_shop(self, *settings: str) -> str:
         options = [word for setting in settings for word in ("--set", setting)]
-        return " ".join(self.orrery("run", self.write("shop.yaml", SHOP), *options).stdout.split())
+        return " ".join(self.orrery("run", self.write("shop.yaml", SHOP), *options, codes=(0, 1)).stdout.split())
 
     def check_reported_cycle(self, system: System, error: str) -> None:
         chain = re.findall(r"cycles.yaml:\d+:\d+: error: calls form a cycle: (.*)", error)[0]

@@ -104,7 +104,7 @@ class Picture:
 class FiftyServicesTest(ProgramTest):
     def picture_of(self, scenario: dict[str, Any]) -> Picture:
         (self.folder / "run.db").unlink(missing_ok=True)
-        self.orrery("run", self.write("fifty.yaml", json.dumps(scenario)), "--trace", "run.db")
+        self.orrery("run", self.write("fifty.yaml", json.dumps(scenario)), "--trace", "run.db", codes=(0, 1))
         return Picture(self.orrery("export", "run.db", "--to", "svg", "--at", "8s").stdout)
 
     @suite.slow
@@ -139,7 +139,7 @@ class FiftyServicesTest(ProgramTest):
                 scenario["system"][client.service]["arrivals"] = f"poisson rate={system.draw.choice((0.5, 1, 3))}/s"
             for name in system.draw.sample(NAMES, 4):
                 scenario["system"][name] |= {"service_time": "lognormal median=30ms sigma=1.2", "error_rate": "5%"}
-            report = self.orrery("run", self.write("fifty.yaml", json.dumps(scenario))).stdout
+            report = self.orrery("run", self.write("fifty.yaml", json.dumps(scenario)), codes=(1,)).stdout
             with self.subTest(seed=seed):
                 waits = system.waits(takes_all=True)
                 false_alarms += list(set(re.findall(r"\d s  (users-\w)", report)) - {caller for caller, _ in waits})

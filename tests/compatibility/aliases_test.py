@@ -120,7 +120,7 @@ class Aliases(ProgramTest):
         row = self.csv("out/runs.csv")[1]
         self.assertEqual(row[f"{CALL}retry.retries"], "3")
         self.assertEqual(row["fingerprint"], self.fingerprint(self.calls("retry: { max_attempts: 4 }")))
-        self.orrery("rerun", "out", "--level", 3)
+        self.orrery("rerun", "out", "--level", 3, codes=(0, 1))
         self.orrery("batch", "calls.yaml", *batch, "--vary", f"{CALL}retry.max_attempts=2,3", codes=(2,))
 
     def test_schema(self):

@@ -31,7 +31,7 @@ faults:
 """)
             self.orrery("batch", scenario, "--seeds", f"{seed}..{seed}", "--quiet", "--out", f"{seed}")
             gap, delay = (self.folder / f"{seed}/runs.csv").read_text().splitlines()[1].split(",")[-2:]
-            self.orrery("run", scenario, "--seed", seed, "--quiet", "--trace", f"{seed}.orrery")
+            self.orrery("run", scenario, "--seed", seed, "--quiet", "--trace", f"{seed}.orrery", codes=(0, 1))
             log = self.json_lines("log", f"{seed}.orrery", "--all", "--limit", 10**6)
             puts = {record["a"] for record in log if (record["kind"], record["name"]) == ("invoked", "put")}
             records = [record for record in log if begin * SECOND <= record["time_ns"] < end * SECOND

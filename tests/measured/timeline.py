@@ -59,11 +59,14 @@ def read_run_file(path: Path) -> Timeline:
 
 
 def simulate(scenario: Path, figures: list[str], seeds: int) -> list[list[float]]:
-    """Returns the values of each figure at the seeds from 1 on. Raises CalledProcessError if a run fails."""
+    """Returns the values of each figure at the seeds from 1 on. Raises CalledProcessError if a run is aborted."""
     def run(seed: int) -> Timeline:
         with tempfile.TemporaryDirectory() as folder:
-            subprocess.run([os.environ["ORRERY_PROGRAM"], "run", scenario, "--seed", str(seed), "--quiet",
-                            "--trace", f"{folder}/run.orrery"], check=True, capture_output=True, text=True)
+            done = subprocess.run([os.environ["ORRERY_PROGRAM"], "run", scenario, "--seed", str(seed), "--quiet",
+                                   "--trace", f"{folder}/run.orrery"], check=False, capture_output=True, text=True)
+            # A measured case has outages on purpose, so its verdict does not matter.
+            if done.returncode not in (0, 1, 4):
+                done.check_returncode()
             return read_run_file(Path(folder, "run.orrery"))
 
     with ThreadPoolExecutor(os.cpu_count()) as pool:

@@ -115,7 +115,7 @@ class Labels(ProgramTest):
     def test_the_verb_tells_reads_from_writes(self) -> None:
         def count(name: str, event: str, policy: str) -> int:
             self.orrery("run", self.system(name), "--set", f"system.web.calls.cart={{ {policy} }}", "--set",
-                        "system.user.keys=uniform items=1", "--trace", "s.orrery")
+                        "system.user.keys=uniform items=1", "--trace", "s.orrery", codes=(0, 1))
             return self.orrery("export", "s.orrery", "--to", "jsonl").stdout.count(f'"{event}"')
 
         retry = "timeout: 2ms, idempotent: false, idempotent_reads: true, retry: { max_attempts: 2 }"

@@ -28,7 +28,7 @@ class OwnWords(ProgramTest):
         return self.orrery(command, "s.yaml", *options, codes=list(codes))
 
     def fingerprint(self, system, *options):
-        return re.search(r"Fingerprint +(\w+)", self.try_system("run", system, *options).stdout)[1]
+        return re.search(r"Fingerprint +(\w+)", self.try_system("run", system, *options, codes=(0, 1)).stdout)[1]
 
     def refusal(self, system):
         return self.try_system("validate", re.sub("<<.*?>>", "", system), codes=[2]).stderr
