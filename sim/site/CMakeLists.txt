@@ -23,8 +23,9 @@ target_link_options(orrery_module PRIVATE -O1 -fwasm-exceptions --no-entry -Wno-
   -sEXPORTED_FUNCTIONS=_orrery_call,_malloc,_free -sEXPORTED_RUNTIME_METHODS=FS,stringToNewUTF8,UTF8ToString
   -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=2GB -sSTACK_SIZE=8MB)
 # The linker cannot merge equal or similar functions, of which templates make many. The passes before that make more of
-# them equal, and help the compression. The last two lines of passes save another 30 kB. Together they take less
-# than a minute.
+# them equal, and help the compression. The later ones fold constants into the offsets of loads, which is valid
+# because no data lies below address 1024, and inline small functions with one caller. Together they take a minute or
+# two.
 add_custom_command(TARGET orrery_module POST_BUILD
   COMMAND wasm-opt --enable-exception-handling --enable-sign-ext --enable-mutable-globals
     --shrink-level 1 --duplicate-function-elimination
@@ -32,6 +33,11 @@ add_custom_command(TARGET orrery_module POST_BUILD
     --coalesce-locals --reorder-locals --vacuum
     --duplicate-function-elimination --merge-similar-functions --remove-unused-module-elements
     --precompute --rse --vacuum --remove-unused-brs --optimize-instructions --duplicate-function-elimination
+    --low-memory-unused --optimize-added-constants-propagate --simplify-locals --vacuum --coalesce-locals
+    --reorder-locals --vacuum
+    --one-caller-inline-max-function-size 40 --always-inline-max-function-size 2 --inlining
+    --remove-unused-module-elements --remove-unused-brs --remove-unused-names --merge-blocks --simplify-locals --vacuum
+    --coalesce-locals --reorder-locals --vacuum
     --generate-stack-ir --optimize-stack-ir orrery.wasm -o orrery.wasm
   WORKING_DIRECTORY ${PROJECT_BINARY_DIR}/module)
 
