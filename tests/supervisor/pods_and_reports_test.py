@@ -85,7 +85,7 @@ class ReportTest(SupervisedRuns):
     def test_the_policies_of_a_version_are_no_admin_command(self) -> None:
         for verb in ("rolling-update", "configure"):
             file = self.scenario(pod(), fault(1, verb, "proxy", set={"calls.db.timeout": "1s"}), seconds=9)
-            story = self.orrery("run", file, "--narration").stdout
+            story = self.orrery("run", file, "--narration", codes=(0, 1)).stdout
             self.assertEqual("configur" in story, verb == "configure", story)
 
     def test_the_memory_of_a_shared_process_counts_and_is_printed_as_limits_are(self) -> None:

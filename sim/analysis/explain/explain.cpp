@@ -135,7 +135,7 @@ std::string closing_text(const Report& report, const Request& request, bool is_e
                         report.runs < request.runs_max ? ", of which some are reserved for confirmations" : "");
   if (report.findings.empty() && (is_interrupted || !is_examined))
     return fmt::format("{} after {}, so it cannot say whether anything goes wrong.", stop, runs);
-  const std::string text =
+  std::string text =
       !report.findings.empty() ? runs + "."
       : objection.empty()
           ? fmt::format("Nothing {}went wrong at seed {}, in {}.", has_minor ? "major " : "", report.seed, runs)

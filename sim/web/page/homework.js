@@ -28,6 +28,8 @@ const nextLink = Object.assign(make("a", ""), { id: "work-next", hidden: true })
 
 export const isAtHomework = () => document.body.classList.contains("at-homework");
 const isChecking = () => check?.life?.signal.aborted === false;
+/** The export marks each stage, which is no change of the exercise. The file is in base64. */
+const withoutStageMark = (/** @type {string} */ data) => btoa(atob(data).replace(/\nstage: true\n$/, ""));
 const isRepublished = () => check?.exercise !== exerciseChecksum;
 const isStale = () => check && (isRepublished() || check.files !== checksumOf(editedFiles()));
 const scenarioOf = (/** @type {string} */ file) => `exercises/${exercise.name}/${file}`;
@@ -118,7 +120,8 @@ async function runCheck() {
 function showExercise(read) {
   check?.life?.abort();
   [exercise, check] = [read, undefined];
-  exerciseChecksum = checksumOf(Object.entries(course.files).filter(([path]) => path.startsWith(read.folder)));
+  exerciseChecksum = checksumOf(Object.entries(course.files).filter(([path]) => path.startsWith(read.folder))
+    .map(([path, data]) => [path, withoutStageMark(data)]));
   showHandout(exercise);
   openWork(exercise);
 }
