@@ -144,7 +144,8 @@ class HandlesTest(ProgramTest):
             faults = [{"at": "11s", "kill": "app", "for": "1s"}] * (seed % 3 == 0)
             with self.subTest(seed=seed):
                 file = self.scenario(system, "sagas_broken of app", length="19s", faults=faults)
-                broken, = self.run_of(file, "--seed", seed, "--trace", f"{seed}.orrery")
+                broken, = self.run_of(file, "--seed", seed, "--trace", f"{seed}.orrery",
+                                      "--set=accept=[half-done operations, wrong data]")
                 run = sqlite3.connect(self.folder / f"{seed}.orrery")
                 self.addCleanup(run.close)
                 values = [self.final_values(run, store) for store in stores]
