@@ -52,9 +52,9 @@ std::string idle_faults_clause(std::span<const RunResult> results) {
       variants.insert(result.variant);
     }
   if (ids.empty()) return {};
-  const std::string text = ids.size() > 1               ? fmt::format("; {} faults were not tested", ids.size())
-                           : *ids.begin() == kNemesisId ? "; the nemesis injected no fault"
-                                                        : fmt::format("; the fault '{}' was not tested", *ids.begin());
+  std::string text = ids.size() > 1               ? fmt::format("; {} faults were not tested", ids.size())
+                     : *ids.begin() == kNemesisId ? "; the nemesis injected no fault"
+                                                  : fmt::format("; the fault '{}' was not tested", *ids.begin());
   if (variants.size() == results.size()) return text;
   return text + " in " + (variants.size() == 1 ? *variants.begin() : counted_noun(variants.size(), "variant"));
 }

@@ -120,10 +120,12 @@ Scenario scenario_of(const Json& request) {
 
 Json on_read(const Json& request) { return {{"text", text_of(request).text}}; }
 
-// The answer is about its `text`, which the page then takes over.
+// If the text is a changed example, the answer is about its own `text`, which the page then takes over.
 Json on_check(const Json& given) {
   Json request = given;
-  request["text"] = gui::withOriginalSetAside(text_of(given));
+  const ScenarioText source = text_of(given);
+  const std::string edited = gui::withOriginalSetAside(source);
+  if (edited != source.text) request["text"] = edited;
   const auto scenario = load(request);
   if (!scenario) return {{"problems", problems_json(scenario.error())}};
   Json variants = Json::array(), knobs = Json::array();
@@ -137,7 +139,9 @@ Json on_check(const Json& given) {
                      {"knobs", std::move(knobs)},
                      {"load", level.amount},
                      {"loadText", level.text}};
-  return {{"problems", problems_json(scenario->warnings)}, {"outline", outline}, {"text", request["text"]}};
+  Json answer{{"problems", problems_json(scenario->warnings)}, {"outline", outline}};
+  if (edited != source.text) answer["text"] = edited;
+  return answer;
 }
 
 Json on_complete(const Json& request) {

@@ -13,7 +13,7 @@ RELEASES = [(3498, "d1c803a75da0691ea0dc82d09b537b9d14e0303a88f6c3b449096b503554
             (6103, "3c72ff4e8c91d5b3de75bab491c77aa33d4b992a186c18f4039b6218e819c8e9"),
             (6518, "a87ce5b3c46db8ba05bf2c177468ce27868e72cdcb7137b8189a81319bbdea8e"),
             (7752, "fc269fa93c05e3a4c3b5f5624d26abc21045af33284eb6aab02ac58050b8fbeb"),
-            (8206, "0ca919ba283f75ea81d0aa4549f58692fa2c84436bdfff9ab7d01b929cd36eab")]
+            (8205, "48a1398420d4bbf9ea97d12666b9cad3c31d5a46c6578141468c84d188c3446d")]
 # The names that no longer exist, as patterns, each with words of its step in CHANGELOG.md.
 REMOVED = {r"json .*\.(outcome|baseline|before|after)\.redelivered": "`outcome.redelivered`"}
 

@@ -184,7 +184,7 @@ class Grades(ExerciseTest):
     def test_chosen_stages_leave_the_recorded_grade_alone(self):
         self.grade({"a.py": proxy(backends=1)}, "--no-sandbox", "--no-shrink")
         self.assertTrue((self.folder / "out/failures/crash.yaml").read_text().endswith(
-            (self.folder / "task/crash.yaml").read_text()))
+            (self.folder / "task/crash.yaml").read_text() + "\nstage: true\n"))
         self.assertRegex(self.printed, r"(?s)3/3 +calm.*0/7 +crash.*3 of 10 points\n +Watch crash")
         rows = self.grade({"a.py": proxy()}, "--no-sandbox", "--stage", "crash", codes=(0,))
         self.assertEqual(rows["a.py"]["points"], "3")

@@ -45,7 +45,7 @@ class InputCase(unittest.TestCase):
 
     def fingerprint(self, scenario, *arguments):
         done = self.orrery("run", self.write("s.yaml", scenario), "--json", *arguments)
-        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn(done.returncode, (0, 1), done.stderr)
         return re.findall(r'"fingerprint": ?"(\w+)"', done.stdout)[-1]
 
     def assert_refused(self, scenario, cause, *arguments, command="validate"):

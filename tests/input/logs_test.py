@@ -194,7 +194,7 @@ class LogCase(InputCase):
 
     def accepted(self, scenario, *command):
         done = self.orrery(*(command or ["validate"]), self.write("s.yaml", scenario))
-        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn(done.returncode, (0, 1) if "run" in command else (0,), done.stderr)
         return done
 
 

@@ -95,7 +95,7 @@ class Commands(NodeTest):
         (self.folder / "fake").mkdir()
         self.environment.update(PATH=f"{TESTS}/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
         self.orrery(*BATCH, *NODE, "--launcher", "slurm")
-        self.assertEqual(self.sql("r/results.sqlite", "SELECT count(*) FROM runs WHERE outcome = 'held'"), [(2,)])
+        self.assertEqual(self.sql("r/results.sqlite", "SELECT outcome FROM runs"), [("unchecked",)] * 2)
         self.write("fake/before", "echo '# edited' >>mine.py")
         batch = [word if word != "r" else "other" for word in BATCH]
         self.assertIn("mine.py has changed", self.orrery(*batch, *NODE, "--launcher", "slurm", codes=[2]).stderr)
