@@ -23,8 +23,8 @@ class World;
 // What a result holds besides the verdict, the ledger's report and the warnings of the story. Each costs time.
 enum class RunDetail {
   verdict,
-  outline,   // the figures of the request's outline, the load, and the findings on requests and damage
-  findings,  // also the other findings, the clients' metrics and the story
+  outline,   // the figures of the request's outline, the load, and the findings
+  findings,  // also the clients' metrics and the story
   all,       // also the main metrics, by phase too, and the breakers
 };
 

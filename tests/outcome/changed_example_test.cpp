@@ -116,8 +116,8 @@ TEST_CASE("the result about one crash is not told of a run that later loses its 
   const std::string original = shipped_text("leader-election/first-failover");
   CHECK_THAT(told_sentence(run_saved(original).scenario), Contains("a follower took over"));
   std::string text = with_replaced(original, "run_for: 3s", "run_for: 8s");
-  for (const std::string node : {"server-1", "server-2"})
-    text = gui::withFault(text, node + "-dies", "{ at: 2800ms, crash: " + node + ", for: 2500ms }").value();
+  text = gui::withFault(text, "first-dies", "{ at: 2800ms, crash: server-1, for: 2500ms }").value();
+  text = gui::withFault(text, "second-dies", "{ at: 2800ms, crash: server-2, for: 2500ms }").value();
   const auto [scenario, result] = run_saved(with_yaml_value(text, {"accept"}, "[leader outages]").value());
   REQUIRE(passes(verdict_of(result)));
   CHECK_THAT(told_sentence(scenario), !Contains("a follower took over"));
