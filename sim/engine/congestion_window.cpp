@@ -144,15 +144,6 @@ void CongestionWindow::restart(double now) {
   last_sent_ = now;
 }
 
-double CongestionWindow::slow_start_wait(double bytes, double byte_time) const {
-  double wait = 0;
-  for (double flight = size(); flight < bytes; flight *= 2) {
-    wait += std::max(0.0, path_.round_trip - flight * byte_time);
-    bytes -= flight;
-  }
-  return wait;
-}
-
 bool CongestionWindow::is_silent() const { return total(&Flight::delivered) == 0 && total(&Flight::lost) >= size(); }
 
 // A tail loss probe precedes the first timeout, unless only one segment is in flight (RFC 8985, section 7.2).
@@ -164,11 +155,11 @@ double CongestionWindow::timeout() const {
 
 double CongestionWindow::opens_at() const {
   ORRERY_CHECK(!flights_.empty(), "a full window to have data in flight");
-  const double wait = is_silent() ? std::min(timeout(), nanoseconds_in(stream_->reset_after) - silence_) : 0;
+  const double wait = is_silent() ? std::min(timeout(), path_.reset_after - silence_) : 0;
   return flights_.front().start + std::ceil(std::max(wait, path_.round_trip));
 }
 
-bool CongestionWindow::has_given_up() const { return silence_ >= nanoseconds_in(stream_->reset_after); }
+bool CongestionWindow::has_given_up() const { return silence_ >= path_.reset_after; }
 
 void CongestionWindow::end_silence(double now) {
   const double end = opens_at();

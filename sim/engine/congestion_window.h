@@ -48,6 +48,7 @@ class CongestionWindow {
   struct Path {
     double round_trip = 0;
     double capacity = 0;  // the bytes that its links and its buffer hold
+    double reset_after = std::numeric_limits<double>::infinity();
   };
 
   explicit CongestionWindow(const StreamSpec& stream) : stream_(&stream), cubic_(stream.tcp_friendliness) {}
@@ -68,12 +69,10 @@ class CongestionWindow {
   bool is_idle(double now) const { return last_sent_ && now - *last_sent_ > idle_timeout(); }
   // Shrinks an idle window.
   void restart(double now);
-  // For how long slow start would hold back a message of this size, on a route that takes `byte_time` for each byte.
-  double slow_start_wait(double bytes, double byte_time) const;
 
   // When a full window opens again. If all of it was lost, that takes a probe or a timeout.
   double opens_at() const;
-  // Whole windows have been lost for StreamSpec::reset_after.
+  // Whole windows have been lost for Path::reset_after.
   bool has_given_up() const;
 
  private:

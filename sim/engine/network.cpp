@@ -14,6 +14,7 @@ Network::Network(NetworkClient& client, Platform& platform, Fabric& fabric, Reco
       platform_(platform),
       fabric_(fabric),
       stream_(config.stream),
+      nodes_(config.nodes),
       largest_without_flow_(config.flow_messages ? 0 : kBulkThreshold),
       largest_plain_(std::min(largest_without_flow_, kInitialWindowBytes)),
       seed_(config.seed),
@@ -64,7 +65,8 @@ void Network::send(NodeId from, NodeId to, Payload payload, Bytes size, Transpor
     letter.may_overtake = count_separate(letter, 1) == 1 && notice_count_ == 0;
   }
   append_open(connection, slot);
-  if (connection.stalled) {
+  // A connection with nothing to retransmit does not wait for the others' next retransmission.
+  if (connection.stalled && !letter.may_overtake) {
     letter.stage = Letter::Stage::held;
     conditions_.meet_cuts(from, to);
   } else if (is_quiet()) {
@@ -101,7 +103,7 @@ std::uint32_t Network::arrival(std::uint32_t slot) {
     reset_connection(letter.connection);
   } else if (letter.doom == &drop_reason::loss) {
     transmit(slot);
-  } else if (is_cut || (is_whole && stream.stalled)) {
+  } else if (is_cut || (is_whole && stream.stalled && !letter.may_overtake)) {
     // Of a large message, only what the route holds at one time has not arrived yet.
     const Platform::Route way = platform_.route(host_of(letter.from), host_of(letter.to));
     const double in_flight = std::max<double>(kSegmentBytes, way.latency * way.bandwidth);
@@ -207,6 +209,12 @@ std::uint32_t Network::connection_between(NodeId from, NodeId to) {
   return opened;
 }
 
+Duration Network::reset_after(NodeId from, NodeId to) const {
+  const NodeConfig &sender = nodes_[index(from)], &addressee = nodes_[index(to)];
+  const Duration limit = std::min({stream_.reset_after, sender.reset_after, addressee.reset_after});
+  return sender.peer_reset_after < limit && sender.group == addressee.group ? sender.peer_reset_after : limit;
+}
+
 void Network::stall(std::uint32_t connection) {
   Connection& stream = connections_[connection];
   if (stream.stalled) return;
@@ -219,7 +227,8 @@ void Network::stall(std::uint32_t connection) {
 void Network::schedule_retry(std::uint32_t connection) {
   Connection& stream = connections_[connection];
   stream.retry_version = (stream.retry_version + 1) & kVersionMask;
-  const Instant next = std::min(fabric_.now() + stream.backoff, stream.stalled_since + stream_.reset_after);
+  const Instant next =
+      std::min(fabric_.now() + stream.backoff, stream.stalled_since + reset_after(stream.from, stream.to));
   fabric_.schedule(std::max(next, fabric_.now()), EventType::stream, connection, stream.retry_version);
 }
 
@@ -235,7 +244,7 @@ void Network::on_stream_event(const Event& event) {
     if (SendQueue* const queue = queues_.find(stream.from, stream.to, Transport::stream))
       queue->window.on_timeout(links_.now());
     send_held(connection);
-  } else if (fabric_.now() - stream.stalled_since >= stream_.reset_after) {
+  } else if (fabric_.now() - stream.stalled_since >= reset_after(stream.from, stream.to)) {
     reset_connection(connection);
   } else {
     stream.backoff = std::min(stream.backoff * 2, stream_.retransmit_limit);

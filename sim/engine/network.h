@@ -103,6 +103,8 @@ class Network final : SendQueues::Owner {
   void on_stream_event(const Event& event);
   // False if the retransmission event is outdated. Otherwise its letter is due for arrival().
   bool expire_timer(const Event& event);
+  // Whichever end gives up first resets a silent stream.
+  Duration reset_after(NodeId from, NodeId to) const override;
   const StreamCaveats& caveats() const { return caveats_; }
   void watch_links();
   SendQueues& queues() { return queues_; }
@@ -278,6 +280,7 @@ class Network final : SendQueues::Owner {
   Platform& platform_;
   Fabric& fabric_;
   const StreamSpec stream_;
+  const std::vector<NodeConfig>& nodes_;
   const Bytes largest_without_flow_;
   // Up to this size, a message on the quiet network needs neither a flow nor a congestion window. It is negative while
   // a retransmission is pending, because any later message can hasten that.

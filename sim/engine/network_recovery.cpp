@@ -101,9 +101,10 @@ void Network::await_repair(std::uint32_t slot, Instant when) {
 }
 
 Duration Network::begin_timeout(Letter& letter) const {
-  const Duration timeout = std::min(backoff_after(letter.lost_time).next, stream_.reset_after - letter.lost_time);
+  const Duration limit = reset_after(letter.from, letter.to);
+  const Duration timeout = std::min(backoff_after(letter.lost_time).next, limit - letter.lost_time);
   letter.lost_time += timeout;
-  if (letter.lost_time == stream_.reset_after) letter.doom = &drop_reason::reset;
+  if (letter.lost_time == limit) letter.doom = &drop_reason::reset;
   return timeout;
 }
 

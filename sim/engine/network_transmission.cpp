@@ -140,7 +140,7 @@ bool Network::admit(std::uint32_t slot, bool is_limited, double loss) {
   SendQueue* windowed = nullptr;
   if (has_window(letter.transport, bytes, loss)) {
     windowed = &open_queue(letter);
-    if (!is_resent && queues_.resume(*windowed, bytes)) caveats_.on_idle_window();
+    if (!is_resent) queues_.resume(*windowed, bytes);
     may_pass = may_pass && windowed->entries.empty() && queues_.allowance(*windowed, bytes, is_resent) == bytes;
   }
   const Links::Admission admission =

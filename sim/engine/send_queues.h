@@ -119,6 +119,7 @@ class SendQueues {
     virtual HostIndex host_of(NodeId node) const = 0;
     virtual Passage passage(NodeId from, NodeId to) const = 0;
     virtual Duration round_trip(NodeId from, NodeId to) const = 0;
+    virtual Duration reset_after(NodeId from, NodeId to) const = 0;
     // The rest must not add to a queue or clear one.
     virtual void depart(const Departure& departure) = 0;
     // A piece other than the letter's last was sent. Returns how many of its bytes are lost.
@@ -165,9 +166,8 @@ class SendQueues {
   // How many of these bytes the congestion window lets pass now.
   double allowance(SendQueue& queue, double bytes, bool is_resent);
   void reset_window(SendQueue& queue);
-  // Call it before a new message asks for its allowance. Applies slow start after idle, if that is on. Otherwise it
-  // returns whether that would have delayed the message noticeably.
-  bool resume(SendQueue& queue, double bytes);
+  // Call it before a new message asks for its allowance. Applies slow start after idle, if that is on.
+  void resume(SendQueue& queue, double bytes);
 
   void on_event(const Event& event);
   void on_rate(ActivityId activity, double bytes_per_second);

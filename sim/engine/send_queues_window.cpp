@@ -41,8 +41,9 @@ double SendQueues::allowance(SendQueue& queue, double bytes, bool is_resent) {
   // The first acknowledgement needs a whole segment to arrive.
   const double round = std::max(1.0, round_trip(queue) + kSegmentBytes * queue.byte_time);
   const double in_flight = round / queue.byte_time;
+  const auto reset_after = static_cast<double>(owner_.reset_after(queue.from, queue.to).nanoseconds());
   const double available =
-      queue.window.available(links_.now(), {round, in_flight + kWindowHeadroom}, queue.entries.size());
+      queue.window.available(links_.now(), {round, in_flight + kWindowHeadroom, reset_after}, queue.entries.size());
   const bool fills_route = queue.window.size() >= in_flight || queue.links.empty();
   const bool is_negligible = round_trip(queue) <= kLocalRoundTrip && bytes <= kBulkThreshold;
   if (queue.passage.loss == 0 && (fills_route || is_negligible)) return bytes;
@@ -103,21 +104,11 @@ void SendQueues::reset_window(SendQueue& queue) {
   queue.tail_losses.clear();
 }
 
-bool SendQueues::resume(SendQueue& queue, double bytes) {
-  if (!queue.entries.empty() || !queue.window.is_idle(links_.now())) return false;
-  allowance(queue, bytes, false);                         // handles the last acknowledgements
-  if (!queue.window.is_idle(links_.now())) return false;  // the round trip has grown
-  if (stream_.slow_start_after_idle) {
-    queue.window.restart(links_.now());
-    return false;
-  }
-  CongestionWindow restarted = queue.window;
-  restarted.restart(links_.now());
-  const double wait = queue.window.slow_start_wait(bytes, queue.byte_time);
-  const double added = restarted.slow_start_wait(bytes, queue.byte_time) - wait;
-  constexpr double kNoticeableShare = 0.1;
-  return round_trip(queue) > kLocalRoundTrip &&
-         added > kNoticeableShare * (round_trip(queue) + bytes * queue.byte_time + wait);
+void SendQueues::resume(SendQueue& queue, double bytes) {
+  if (!stream_.slow_start_after_idle || !queue.entries.empty() || !queue.window.is_idle(links_.now())) return;
+  // This handles the last acknowledgements, and notices if the round trip has grown.
+  allowance(queue, bytes, false);
+  if (queue.window.is_idle(links_.now())) queue.window.restart(links_.now());
 }
 
 }  // namespace orrery

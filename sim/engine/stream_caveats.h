@@ -21,8 +21,6 @@ class StreamCaveats {
   void on_shared_wait(double total, double round_trip) {
     is_shared_ = is_shared_ || (total > 1e9 && total > 20 * round_trip);
   }
-  // A message has used a window that slow start after idle would have taken from it.
-  void on_idle_window() { has_idle_window_ = true; }
 
   std::vector<std::string> texts() const {
     std::vector<std::string> found;
@@ -32,15 +30,11 @@ class StreamCaveats {
       found.emplace_back(
           "network: concurrent messages between two nodes waited for the same congestion window; if they would use "
           "separate connections, raise network.stream.parallel_connections");
-    if (has_idle_window_)
-      found.emplace_back(
-          "network: an idle connection kept its congestion window, so large messages were faster than with Linux's "
-          "default; set network.stream.slow_start_after_idle to model that");
     return found;
   }
 
  private:
-  bool is_long_ = false, is_lossy_ = false, is_shared_ = false, has_idle_window_ = false;
+  bool is_long_ = false, is_lossy_ = false, is_shared_ = false;
 };
 
 }  // namespace orrery

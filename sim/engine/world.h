@@ -36,6 +36,8 @@ struct NodeConfig {
   // After a late start or a restart, its service times are multiplied by a factor that falls linearly from this to 1.
   double cold_factor = 1;
   Duration cold_for = {};
+  // When it gives up any silent stream, and one within its group, if that is before StreamSpec::reset_after.
+  Duration reset_after = Duration::max(), peer_reset_after = Duration::max();
 };
 
 struct WorldConfig {

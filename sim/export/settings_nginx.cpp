@@ -75,8 +75,8 @@ struct Configuration {
 
   // nginx does not start where it cannot find the name of a server. By default it leaves one out for ten seconds after
   // one failure, of a copy too.
-  void add_upstream(const std::string& name, const std::vector<std::string>& instances,
-                    const ParameterValues& policies, SettingsNotes& notes) {
+  void add_upstream(const std::string& name, const std::vector<std::string>& instances, const ParameterValues& policies,
+                    SettingsNotes& notes) {
     std::string check = fmt::format("max_fails={}", policies.integer("max_fails"));
     if (policies.has("fail_timeout"))
       check += fmt::format(" fail_timeout={}s", policies.duration("fail_timeout") / Duration::seconds(1));
@@ -118,8 +118,9 @@ std::vector<MissingSetting> unexported(const ParameterValues& values) {
                                       {"host_limit.requeue_every", "only NGINX Plus has a queue"},
                                       {"retry.keeps_place", "nginx counts every attempt"},
                                       {"slow_start", "only NGINX Plus has a slow start"}};
-  constexpr std::string_view kExported[] = {"timeout", "connect_timeout", "retry", "max_fails", "fail_timeout", "like",
-                                            "balance", "weights", "backups", "host_limit", "processes"};
+  constexpr std::string_view kExported[] = {"timeout",   "connect_timeout", "retry",   "max_fails", "fail_timeout",
+                                            "like",      "balance",         "weights", "backups",   "host_limit",
+                                            "processes", "pool_size"};
   for (const Parameter& row : values.declared())
     if (row.path.starts_with("idempotent"))
       missing.push_back({row.path, "nginx treats requests with the methods POST, LOCK and PATCH as not idempotent"});
@@ -167,7 +168,8 @@ Duration read_timeout(const ParameterValues& policies, SettingsNotes& notes) {
   const Duration timeout = policies.duration("timeout");
   if (!is_unlimited(timeout)) return notes.milliseconds("proxy_read_timeout", timeout, 1);
   notes.add("timeout is 24 h instead of none: nginx cannot switch off proxy_read_timeout");
-  if (!policies.has("connect_timeout")) notes.add("connecting usually fails within 75 s, despite proxy_connect_timeout");
+  if (!policies.has("connect_timeout"))
+    notes.add("connecting usually fails within 75 s, despite proxy_connect_timeout");
   return Duration::seconds(86'400);
 }
 
@@ -234,12 +236,10 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
   }
   ExportedCall named = first;
   named.target = fmt::format("{}", fmt::join(targets, ", "));
-  return notes.above(
-      named, fmt::format(
-                 "{}events {{}}\nhttp {{\n{}"
-                 "  proxy_next_upstream off;  # one attempt, unless a location says otherwise\n"
-                 "  server {{\n    listen 127.0.0.1:8000;\n{}  }}\n}}\n",
-                 worker_processes(first), written.declarations, written.locations));
+  return notes.above(named, fmt::format("{}events {{}}\nhttp {{\n{}"
+                                        "  proxy_next_upstream off;  # one attempt, unless a location says otherwise\n"
+                                        "  server {{\n    listen 127.0.0.1:8000;\n{}  }}\n}}\n",
+                                        worker_processes(first), written.declarations, written.locations));
 }
 
 std::string nginx_settings(const ExportedCall& call) { return nginx_routes({call}); }

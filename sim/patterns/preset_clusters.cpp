@@ -55,6 +55,7 @@ Preset etcd_version(std::string_view name, std::string_view help, std::string_vi
            {"forwarding", "true"},
            {"random_phase", "true"},
            {"history", "auto-compaction-retention", retained_revisions},
+           {"peer_reset_after", "5s"},  // rafthttp/peer.go
            {"pipeline", "512"}},
           [](Product product) -> Objections {
             return {error_if(product.duration("election-timeout") < product.duration("heartbeat-interval") * 5,
@@ -93,6 +94,8 @@ Preset zookeeper_server() {
           const Duration silence = product.duration("tickTime") * product.integer("syncLimit");
           return range_text(silence, silence);
         }},
+       {"peer_reset_after", "",
+        [](Product product) { return duration_text(product.duration("tickTime") * product.integer("syncLimit")); }},
        {"heartbeat", "", [](Product product) { return duration_text(product.duration("tickTime") / 2); }},
        {"disk.sync", "forceSync",
         [](Product product) -> std::string { return product.boolean("forceSync") ? "" : "0ms"; }},
@@ -130,6 +133,7 @@ Preset mongodb() {
        {"check_quorum", "true"},
        {"activation_time", "uniform 400ms..1200ms"},
        {"member_timeout", "10s"},
+       {"peer_reset_after", "10s"},  // heartbeatTimeoutSecs
        {"sync_source.fetch_timeout", "electionTimeoutMillis",
         [](Product product) {
           constexpr Duration kRetry = Duration::seconds(2), kSocketMargin = Duration::seconds(5);
@@ -162,6 +166,9 @@ Preset redis() {
            without_effect("min-replicas-to-write", "a master accepts writes however few replicas it has")},
           {{"replication_factor", "cluster-replicas",
             [](Product product) { return std::to_string(product.integer("cluster-replicas") + 1); }},
+           // clusterCron() drops a link that has been silent for half of the node timeout.
+           {"peer_reset_after", "",
+            [](Product product) { return duration_text(product.duration("cluster-node-timeout") / 2); }},
            {"hand_over", "redis"},
            {"cron", "100ms"}},
           nullptr,

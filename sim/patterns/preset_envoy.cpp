@@ -154,6 +154,7 @@ Preset envoy() {
                                                             : "24h");
         }},
        // The per-try timeout starts once there is a connection (router/upstream_request.cc, onPoolReady).
+       {"call.pool_size", "0"},
        {"call.connect_timeout", "connect_timeout",
         [](Product product) {
           return std::string(product.text(product.is_given("connect_timeout") ? "connect_timeout"

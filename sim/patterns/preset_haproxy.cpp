@@ -202,8 +202,7 @@ Preset haproxy() {
         {"slowstart", "'balance: source'", [](Product product) { return product.word("balance") != "source"; }, "with"},
         {"retries,option redispatch", "a condition in 'retry-on'",
          [](Product product) { return !failures(product).empty(); }}},
-       {long_partition([](Product product) { return product.duration("timeout server") > kDefaultResetAfter; }),
-        {"`timeout client` during a slow transfer (here it only closes idle connections)", "",
+       {{"`timeout client` during a slow transfer (here it only closes idle connections)", "",
          [](Product product) { return product.has("timeout client"); }},
         {"the addresses that `balance: source` hashes, or that most clients move when a server fails (here only its "
          "own do)",

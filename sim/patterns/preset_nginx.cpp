@@ -160,7 +160,6 @@ Preset nginx() {
         {"proxy_next_upstream_tries,proxy_next_upstream_timeout", "a condition in 'proxy_next_upstream'", retries}},
        {{"the number of cores for `worker_processes: auto` (here there are 4 workers)", "",
          [](Product product) { return product.word("worker_processes") == "auto" && !has_shared_zone(product); }},
-        long_partition([](Product product) { return product.duration("proxy_read_timeout") > kDefaultResetAfter; }),
         {"`proxy_send_timeout`, which matters only if a request exceeds the socket buffers", "",
          [](Product product) { return product.is_given("proxy_send_timeout"); }},
         {"the addresses that `ip_hash` hashes (here each calling node is one /24 network)", "",

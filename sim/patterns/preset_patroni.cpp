@@ -62,6 +62,7 @@ Preset patroni() {
           return !commit_mode(product).empty() && !product.boolean("synchronous_mode_strict") ? "false" : "";
         }},
        {"disk.sync", "fsync", [](Product product) -> std::string { return product.boolean("fsync") ? "" : "0ms"; }},
+       {"peer_reset_after", "60s"},  // wal_receiver_timeout
        {"failover.arbiter", "store"},
        {"failover.poll_timeout", "2s"},
        {"failover.shutdown_time", "lognormal median=2s sigma=0.2"},

@@ -12,6 +12,7 @@ Preset plain_proxy(Preset preset) {
                                              {"call.retry.jitter", "none"},
                                              {"call.retry.backoff", "0ms..0ms"},
                                              {"call.panic_threshold", "0%"},
+                                             {"call.pool_size", "0"},
                                              {"status.broken_connection", "502"},
                                              {"connection_pool.wait_for", "own"},
                                              {"limits.connections", "1000000"},
@@ -24,11 +25,6 @@ Preset plain_proxy(Preset preset) {
         [](Product product) { return !product.is_given("keepalive") && !product.is_given("http-reuse"); }},
        {"retries of responses with a 4xx status", "call.request_denied"}});
   return preset;
-}
-
-Unmodelled long_partition(bool (*waits_long)(Product)) {
-  return {"Linux's 15 minutes of retransmissions (here a connection breaks after the network's `reset_after`)",
-          "call.isolate call.partition", waits_long};
 }
 
 bool lists(Product product, std::string_view name, std::string_view word) {

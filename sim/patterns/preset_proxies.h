@@ -9,10 +9,6 @@ namespace orrery::products {
 // nginx and HAProxy limit neither connections to a server nor retries by default, and have no panic mode.
 Preset plain_proxy(Preset preset);
 
-// The caveat of a proxy whose read timeout exceeds kDefaultResetAfter.
-inline constexpr Duration kDefaultResetAfter = Duration::seconds(15);
-Unmodelled long_partition(bool (*waits_long)(Product));
-
 // Whether the directive `name`, which is a list of words, contains `word`.
 bool lists(Product product, std::string_view name, std::string_view word);
 

@@ -97,7 +97,8 @@ Preset cassandra_node() {
        also_named("commitlog_sync_period_in_ms", {"commitlog_sync_period", "10s", "ms", "commitlog_sync_period"}),
        {"gc_grace_seconds", "240h", "s", "grace", duration, "0s.."},
        without_effect("num_tokens", "the number of a node's tokens is not modelled")},
-      {{"timeout", "write_request_timeout",
+      {{"peer_reset_after", "30s"},  // internode_tcp_user_timeout
+       {"timeout", "write_request_timeout",
         [](Product product) { return raised(product.duration("write_request_timeout")); }},
        {"read_timeout", "read_request_timeout",
         [](Product product) { return raised(product.duration("read_request_timeout")); }}},

@@ -128,6 +128,8 @@ WorldConfig world_config(const Scenario& scenario, const RunRequest& request, st
       return made;
     };
     if (group.kind->parameters->find("disk.sync") != nullptr) node.disk_sync = group.values.distribution("disk.sync");
+    if (group.values.has("reset_after")) node.reset_after = group.values.duration("reset_after");
+    if (group.values.has("peer_reset_after")) node.peer_reset_after = group.values.duration("peer_reset_after");
   }
   return config;
 }
@@ -248,13 +250,15 @@ class NemesisWatch final : public Sink {
   bool has_struck_ = false;
 };
 
-// The verdict of a run without expectations gives the success rate and the unanswered requests, at every level of detail.
+// The verdict of a run without expectations gives the success rate and the unanswered requests, at every level of
+// detail.
 std::vector<SummaryQuery> summary_at(RunDetail detail, const Scenario& scenario) {
   const auto applies = [&](const Expectation& one) { return one.variant.empty() || one.variant == scenario.variant; };
   const bool has_expectations = std::ranges::any_of(scenario.expectations, applies);
   if (has_expectations && detail < RunDetail::findings) return {};
   std::vector<SummaryQuery> queries = summary_queries(scenario);
-  for (SummaryQuery& one : queries) one.query.is_bounded = !has_expectations && one.query.metric->name == "success_rate";
+  for (SummaryQuery& one : queries)
+    one.query.is_bounded = !has_expectations && one.query.metric->name == "success_rate";
   if (detail == RunDetail::all) return queries;
   std::erase_if(queries, [&](const SummaryQuery& one) {
     return detail == RunDetail::findings ? &family_of(*one.query.metric) != &operation_metrics : !one.query.is_bounded;

@@ -35,6 +35,7 @@ class Congestion(ProgramTest):
         platform = {"platform": str(self.folder / self.write("wire.xml", PLATFORM.format(FAST, 0.05)))}
         draw = generator("slow start")
         for network in (two_zones(FAST, 0.05), two_zones(FAST, 0.05, messages="flow"), platform):
+            network["stream"] = {"slow_start_after_idle": False}
             sizes = [INITIAL_WINDOW, INITIAL_WINDOW + 1, *(log_uniform(draw, 2e4, 2e6) for _ in range(4))]
             messages = [Message(start + i, size, i) for start in (1, 20) for i, size in enumerate(sizes)]
             for message, delay in zip(messages, delays(messages, network)):

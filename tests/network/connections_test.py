@@ -18,7 +18,7 @@ DECLARATIONS = {
     "haproxy": ({"like": "haproxy", "http-reuse": "always"}, {}, {}),
     "envoy": ({"like": "envoy"}, {}, {}),
     "pool_size": ({"kind": "service", "workers": 1000, "service_time": "0s"}, {"pool_size": 20}, {}),
-    "connect_timeout": ({}, {"connect_timeout": "5s"}, {}),
+    "no idle connections": ({}, {"pool_size": 0}, {}),
     "max_connections": ({}, {}, {"max_connections": 1000}),
 }
 SHARED = ({}, {}, {})
@@ -106,12 +106,26 @@ class Connections(ProgramTest):
     def test_a_large_request_delays_a_small_one_only_on_a_shared_connection(self):
         sizes, network = {1: 10**6, 1.5: 1000}, two_zones(10**6, 0.001)
         self.assertGreater(self.upstream(SHARED, sizes, network)[1], 0.5)
-        for name in ("connection_pool", "connect_timeout"):
+        for name in ("connection_pool", "no idle connections"):
             self.assertLess(self.upstream(DECLARATIONS[name], sizes, network)[1], 0.005)
 
+    def test_a_timeout_does_not_separate_the_connections(self):
+        sizes, network = {1: 10**6, 1.5: 1000}, two_zones(10**6, 0.001)
+        self.assertEqual(self.upstream(({}, {"connect_timeout": "1h"}, {}), sizes, network),
+                         self.upstream(SHARED, sizes, network))
+
+    def test_after_a_partition_only_a_stalled_connection_waits_for_its_retransmission(self):
+        faults = [{"during": "1s..31s", "partition": "proxy <-> api"}]
+        for declaration, waits in ((SHARED, True), (DECLARATIONS["no idle connections"], False)):
+            stalled, later = self.upstream(declaration, {2: 1000, 32: 1000}, two_zones(FAST, 0.001), faults)
+            # The waits are 0.2 s, 0.4 s, and so on. The eighth ends after 51 s.
+            self.assertAlmostEqual(stalled, 51, delta=0.01)
+            self.assertAlmostEqual(later, 21 if waits else 0, delta=0.01)
+
     def test_only_a_reused_connection_has_an_open_window(self):
-        for name, rounds in (("connection_pool", 1), ("connect_timeout", 1), ("one request on each", 7)):
-            found = self.upstream(DECLARATIONS[name], {1: 10**6, 5: 10**6}, two_zones(FAST, 0.05))
+        for name, rounds in (("connection_pool", 1), ("no idle connections", 1), ("one request on each", 7)):
+            found = self.upstream(DECLARATIONS[name], {1: 10**6, 5: 10**6},
+                                  two_zones(FAST, 0.05, stream={"slow_start_after_idle": False}))
             self.assertEqual([round(delay / 0.1 + 0.5) for delay in found], [7, rounds], name)
 
     def test_a_request_does_not_wait_behind_one_that_has_timed_out(self):
@@ -122,7 +136,7 @@ class Connections(ProgramTest):
             self.assertEqual([delay > 0.5 for delay in found], [False, True, False], name)
 
     def test_the_responses_of_a_stopping_server_arrive_before_its_reset(self):
-        for name in ("connection_pool", "connect_timeout"):
+        for name in ("connection_pool", "no idle connections"):
             system = system_with(DECLARATIONS[name], {"arrivals": "trace file=trace.csv"}, "10kB")
             self.write("trace.csv", "time\n" + "".join(f"{1000 + i}ms\n" for i in range(50)))
             system["api"]["service_time"] = "1s"
@@ -171,19 +185,37 @@ class SlowStartAfterIdle(ProgramTest):
                    for is_on in (False, True))
         self.assertEqual(on, off)
 
-    @suite.slow
-    def test_the_caveat_appears_where_the_setting_would_matter(self):
-        def upload(declaration, latency, size, rate, is_on):
-            system = system_with(declaration, {"arrivals": f"constant rate={rate}/s", "request_size": size})
-            network = two_zones(FAST // 8, latency, stream={"slow_start_after_idle": is_on})
-            run = self.json("run", self.write("upload.yaml", scenario_text(system, network, 35)))["runs"][0]
-            return figure(run, "latency", "p50"), "slow_start_after_idle" in str(run.get("unmodelled"))
+    def test_it_is_on_by_default(self):
+        messages = [Message(1, 10**6), Message(11, 10**6)]
+        first, second = delays(messages, two_zones(FAST, 0.05))
+        self.assertAlmostEqual(second, first, delta=0.001)
 
-        for *case, matters in ((SHARED, 0.075, "1MB", 0.1, True), (SHARED, 0.075, "10kB", 0.1, False),
-                               (DECLARATIONS["connection_pool"], 0.075, "1MB", 0.1, True),
-                               (SHARED, 0.075, "1MB", 5, False), (SHARED, 0.00005, "1MB", 0.1, False)):
-            (off, has_caveat), (on, keeps_caveat) = upload(*case, False), upload(*case, True)
-            self.assertEqual((on > 1.1 * off, has_caveat, keeps_caveat), (matters, matters, False), case)
+
+class LongPartitions(ProgramTest):
+    def resets(self, system, partition, length):
+        """The times at which a stream is first reset during a partition that begins after 20 s."""
+        text = scenario_text(system, two_zones(FAST, 0.001), 21 + length,
+                             faults=[{"at": "20s", "for": duration(length), **partition}])
+        rows, errors = record(text, query="SELECT min(ended) - 20 FROM messages WHERE lost = 'connection-reset'")
+        self.assertIsNotNone(rows, errors)
+        return rows[0][0]
+
+    def test_a_stream_lasts_for_fifteen_minutes(self):
+        system = {"user": {"kind": "client", "arrivals": "closed think=1s", "calls": {"api": {"timeout": "1h"}}},
+                  "api": {"kind": "service"}}
+        self.assertIsNone(self.resets(system, {"isolate": "api"}, 890))
+        self.assertAlmostEqual(self.resets(system, {"isolate": "api"}, 910), 900, delta=1.1)
+
+    def test_a_product_closes_only_its_own_connections_sooner(self):
+        system = {"user": {"kind": "client", "arrivals": "closed think=1s", "mix": {"put": "100%"},
+                           "calls": {"db": {"timeout": "1s"}}},
+                  "db": {"kind": "database", "like": "patroni", "count": 2}}
+        self.assertIsNone(self.resets(system, {"isolate": "user"}, 100))
+        self.assertAlmostEqual(self.resets(system, {"isolate": "db-2"}, 100), 60, delta=3)
+
+    def test_a_broker_closes_the_connections_of_its_clients_sooner(self):
+        system = {"user": {"kind": "publisher", "publishes_to": "news"}, "news": {"kind": "topic", "reset_after": "7s"}}
+        self.assertAlmostEqual(self.resets(system, {"isolate": "user"}, 20), 7, delta=1.1)
 
 
 if __name__ == "__main__":

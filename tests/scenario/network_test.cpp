@@ -46,7 +46,7 @@ TEST_CASE("without a network every node has a host of its own, named after it, i
   CHECK(!scenario.flow_messages);
   CHECK(scenario.stream.retransmit_after == 200_ms);
   CHECK(scenario.stream.retransmit_limit == 120_s);
-  CHECK(scenario.stream.reset_after == 15_s);
+  CHECK(scenario.stream.reset_after == 900_s);
 }
 
 TEST_CASE("instances share a host where per_host says so, group by group") {

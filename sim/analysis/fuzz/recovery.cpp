@@ -117,7 +117,8 @@ std::optional<Shortfall> Activity::shortfall(const Pulse& pulse, Instant end, bo
 }
 
 Duration recovery_limit(const Scenario& scenario) {
-  Duration longest = std::min(scenario.stream.reset_after, scenario.stream.retransmit_limit);
+  // After a partition, a stream stays silent for at most as long again.
+  Duration longest = std::min({scenario.stream.reset_after, scenario.stream.retransmit_limit, scenario.run_for});
   for (const Group& group : scenario.groups) longest = std::max(longest, longest_timeout(group.values));
   // The last quarter is judged.
   return std::max(Duration::seconds(120), rounded_up(longest * 2, Duration::seconds(20)));

@@ -10,6 +10,7 @@
 #include "services/data/journal.h"
 #include "services/events/event_reader.h"
 #include "services/events/lag_survey.h"
+#include "services/protocol/reset_after.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/store_events.h"
 
@@ -43,6 +44,7 @@ std::vector<DomainEvent> with_stored_events(std::vector<DomainEvent> own) {
 const Parameters EventStore::parameters = with_subscriptions({
     {"read_time", ParameterType::duration, "10us", "0ns..1s",
      "Disk read time per event when a stream is loaded; the store reads one stream at a time"},
+    reset_after_setting("15s"),
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "Duration of one disk sync (fsync)"},
     {"history", ParameterType::choice, "kept", "kept|since-snapshot",
      "Which events the store keeps. kept: every event; since-snapshot: only the events after each entity's latest "

@@ -2,6 +2,7 @@
 
 #include "patterns/leader_election/raft.h"
 #include "services/data/machines.h"
+#include "services/protocol/reset_after.h"
 
 namespace orrery {
 
@@ -25,6 +26,7 @@ const Parameters Raft::parameters{
     {"transport", ParameterType::choice, "stream", "stream|datagram",
      "Transport between servers: stream is ordered and reliable, like TCP; datagram can lose, duplicate and reorder "
      "messages, like UDP"},
+    kPeerResetAfter,
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to flush the write-ahead log to disk (fsync)"},
     {"blocking_sync", ParameterType::boolean, "false", "",

@@ -6,6 +6,7 @@
 #include "patterns/sharding/redis/redis_shard.h"
 #include "patterns/sharding/sharding_events.h"
 #include "services/data/machines.h"
+#include "services/protocol/reset_after.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/store_events.h"
 
@@ -39,6 +40,7 @@ const Parameters Shard::parameters{
      "Number of nodes per shard. The first is the master and the others are its replicas. Values above 1 require "
      "`hand_over` to be redis",
      against(harms::kRequests | harms::kLoss, "2")},
+    kPeerResetAfter,
     {"node_timeout", ParameterType::duration, "15s", "10ms..1h",
      "Time without a response after which a Redis node suspects that another has failed (Redis's cluster-node-timeout: "
      "15s)",

@@ -157,7 +157,13 @@ void UsersStay::on_batch(const RecordBatch& batch) {
 void SharesHold::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     const auto passed = passed_.follow(record);
-    if (!passed || passed->route.step.stage != Stage::canary || passed->user < audience_.first) continue;
+    if (!passed) continue;
+    // Whether a request waits depends on its user's side, so the released ones are no random sample.
+    if (!passed->side)
+      waited_.insert(record.a);
+    else if (waited_.contains(record.a))
+      continue;
+    if (passed->route.step.stage != Stage::canary || passed->user < audience_.first) continue;
     const std::int64_t user = audience_.group_of(passed->user);
     Users& users = users_[{passed->service, passed->route.step.share}];
     if (!passed->side) {
@@ -240,8 +246,8 @@ void OneRecord::check_write(const Record& record, const Commit& write) {
   const std::string& group = stores_.group(*place);
   const bool is_at_owner = is_new == (*place > 0);
   if (is_at_owner && is_new != is_among(user, route.next))
-    route.late_writes.emplace_back(
-        record, fmt::format("{} accepts a write from user {} during that user's cutover", group, stores_.user_of(entity)));
+    route.late_writes.emplace_back(record, fmt::format("{} accepts a write from user {} during that user's cutover",
+                                                       group, stores_.user_of(entity)));
   else if (!is_at_owner)
     violate(record, fmt::format("{} accepts a write from user {}, whose data is owned by the {} system", group,
                                 stores_.user_of(entity), is_new ? "new" : "old"));

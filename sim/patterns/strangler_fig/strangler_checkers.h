@@ -150,6 +150,7 @@ class SharesHold final : public Checker {
   PassedRequests passed_;
   const Audience audience_;
   std::map<std::pair<NodeId, Share>, Users> users_;  // by route and share
+  std::set<std::int64_t> waited_;                    // operations
 };
 
 // Put to the test by every request of a route whose old system is retired.

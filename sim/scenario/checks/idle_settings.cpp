@@ -94,13 +94,13 @@ void check_unlimited_queue(LoadContext& load, const YamlNode& written, const Gro
 void check_pool_sizes(LoadContext& load, const YamlNode& written, const GroupSpec& group) {
   for (const Link& link : group.links) {
     const YamlEntry* entry = entry_at(written, fmt::format("calls.{}.pool_size", link.to->name));
-    if (entry == nullptr || entry->value.is_none()) continue;
+    if (entry == nullptr || entry->value.is_none() || entry->value.text == "0") continue;
     std::string& warning = load.conditional.emplace_back(entry->key_place, "").second;
     if (meets_needs(group, "connection_pool or tls"))
       warning = "'pool_size' has no effect with 'connection_pool' or 'tls', which open connections on demand";
     else if (!link.to->values.has("max_connections"))
       warning = fmt::format(
-          "the value of 'pool_size' has no effect without 'max_connections' at {}; any value gives each concurrent "
+          "the value of 'pool_size' has no effect without 'max_connections' at {}; 0 also gives each concurrent "
           "request its own connection",
           link.to->name);
   }

@@ -12,17 +12,17 @@ constexpr Key kStream[] = {
           "Initial retransmission timeout; doubles after each consecutive loss (RFC 6298, with Linux's minimum)"),
     value("retransmit_limit", duration, "120s", "1us..1h",
           "Maximum retransmission timeout; a stream can stay silent this long after a long partition heals"),
-    value("reset_after", duration, "15s", "1ms..24h",
-          "Time without a successful delivery after which a stream is reset"),
+    value("reset_after", duration, "15min", "1ms..24h",
+          "Time without a successful delivery after which a stream is reset (Linux: tcp_retries2)"),
     value("parallel_connections", integer, "1", "1..1000000",
           "Number of congestion windows that concurrent messages from one node to another can use on their shared "
           "connection; raise it for a client that stands for many users. A pool's connections each have their own"),
     value("tcp_friendliness", boolean, "true", "",
           "After a loss, the congestion window grows at least as fast as Reno's, as in Linux; false gives only "
           "CUBIC's curve, as in ns-3 3.37"),
-    value("slow_start_after_idle", boolean, "false", "",
-          "The congestion window of an idle connection halves for each retransmission timeout, down to 10 segments. "
-          "Linux does this by default (tcp_slow_start_after_idle)"),
+    value("slow_start_after_idle", boolean, "true", "",
+          "The congestion window of an idle connection halves for each retransmission timeout, down to 10 segments "
+          "(Linux: tcp_slow_start_after_idle)"),
 };
 
 constexpr Key kCondition[] = {

@@ -34,7 +34,7 @@ void Caller::open_connections(Context& ctx) {
   if (owner_.has_pool()) return;
   const bool is_limited = ctx.limits_connections(group_.front());
   // A session's requests must arrive in order.
-  has_separate_connections_ = (is_limited || stack_->pool_size || stack_->connect_timeout) && !has_session_;
+  has_separate_connections_ = (is_limited || stack_->pool_size) && !has_session_;
   if (!is_limited) return;
   held_ = std::make_unique<HeldConnections>(number_);
   const bool has_one_server = stack_->balance.name == "own";

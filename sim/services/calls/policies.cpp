@@ -113,8 +113,8 @@ constexpr Parameter kTimeoutRows[] = {
      "machine is silent, but that of a paused process accepts. If unset, `timeout` covers both",
      against(harms::kStalls, "<connect_timeout/10>")},
     {"pool_size", ParameterType::integer, "none", "0..1000000",
-     "Connections that each caller keeps open to each instance of the target, even while idle. They count towards the "
-     "target's max_connections. Further concurrent attempts open their own, unless a bulkhead limits them",
+     "Gives each concurrent attempt its own connection, and keeps this many open to each instance of the target, even "
+     "while idle. They count towards its max_connections. If unset, attempts share one connection, as with HTTP/2",
      against(harms::kFailures, "<pool_size/2>|<pool_size/5>|<pool_size/10>")},
 };
 constexpr Parameter kWeightRows[] = {

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "services/data/machines.h"
+#include "services/protocol/reset_after.h"
 #include "services/server/server.h"
 
 namespace orrery::database {
@@ -27,6 +28,7 @@ constexpr Parameter kDatabaseRows[] = {
     {"queue.limit", ParameterType::integer, "none", "0..1000000",
      "Maximum number of requests waiting for a worker. Further requests are rejected. If unset, the queue is "
      "unbounded"},
+    kPeerResetAfter,
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to flush the write-ahead log to disk (fsync)"},
     {"commit", ParameterType::choice, "asynchronous", "asynchronous|synchronous|remote-apply",

@@ -16,6 +16,7 @@
 #include "services/data/journal.h"
 #include "services/events/event_reader.h"
 #include "services/events/lag_survey.h"
+#include "services/protocol/reset_after.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
@@ -36,6 +37,7 @@ constexpr Bytes kSubscriptionSize = 72;  // on disk
 }  // namespace
 
 const Parameters HandoutTopic::parameters{
+    reset_after_setting("15s"),
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to sync a published message to disk before the topic acknowledges it"},
     {"memory", ParameterType::integer, "0", "0..1000000000",

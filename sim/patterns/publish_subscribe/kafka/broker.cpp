@@ -13,6 +13,7 @@
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
 #include "services/calls/call_events.h"
 #include "services/calls/expiry.h"
+#include "services/protocol/reset_after.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
@@ -49,6 +50,7 @@ std::string topics_contradiction(const ParameterValues& values) {
 }  // namespace
 
 const Parameters Broker::parameters{
+    reset_after_setting("30s"),
     {"topics", ParameterType::text, "none", "",
      "Names of the topics, such as [orders, mails]. A link names one as GROUP/TOPIC and a call with `topic`; the "
      "default is the first. With none, the group has one unnamed topic"},

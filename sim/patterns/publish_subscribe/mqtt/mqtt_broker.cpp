@@ -13,6 +13,7 @@
 #include "patterns/publish_subscribe/publishing.h"
 #include "services/calls/spans.h"
 #include "services/data/journal.h"
+#include "services/protocol/reset_after.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
@@ -52,6 +53,7 @@ const Parameters MqttBroker::parameters{
      "at an interval. With 1, it saves after each (Mosquitto's autosave_on_changes, with this number as "
      "autosave_interval)",
      against(harms::kLoss, "1")},
+    reset_after_setting("15s"),
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to sync a save to disk, excluding the transfer of its bytes; requires `persistence`"},
 };

@@ -9,6 +9,7 @@
 #include "patterns/sharding/leaderless/quorum_store.h"
 #include "patterns/sharding/sharding_events.h"
 #include "services/protocol/health_probe.h"
+#include "services/protocol/reset_after.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
@@ -54,6 +55,7 @@ const Parameters QuorumStore::parameters{
     {"repair", ParameterType::duration, "none", "1ms..8760h",
      "Interval between anti-entropy repairs, in which a node sends its rows to the other nodes that replicate them. If "
      "unset, no repairs run"},
+    kPeerResetAfter,
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "Time to sync writes to disk"},
     {"replication", ParameterType::text, "none", "",
      "Replicas of each key in each region or zone, such as [us-east=3, eu-west=3], instead of `replication_factor` "
