@@ -68,7 +68,8 @@ PartForm groupForm(const YamlNode& root, const std::string& group) {
   form.fields.push_back({std::string(kNameField), {kNameField, ParameterType::name, "", "", kind->help}, group});
   for (const Parameter& parameter : *kind->parameters) form.fields.push_back(fieldOf(parameter));
   for (const language::Key& key : language::group.keys)
-    if (key.name() != "kind" && key.section == nullptr && (key.name() != "count" || !kind->is_single))
+    if (key.name() != "kind" && key.name() != "left_out" && key.section == nullptr &&
+        (key.name() != "count" || !kind->is_single))
       form.fields.push_back(fieldOf(key.parameter));
   std::vector<std::string_view> main{kNameField, "count"};
   main.insert(main.end(), kind->main_settings.begin(), kind->main_settings.end());

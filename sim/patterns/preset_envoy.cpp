@@ -119,14 +119,6 @@ Objection incomplete_health_check(Product product) {
                     "Envoy requires timeout, interval, unhealthy_threshold and healthy_threshold in a health check");
 }
 
-// A listener and a cluster both have a setting of this name.
-Objection ambiguous_idle_timeout(Product product) {
-  if (!product.is_given("idle_timeout") || product.is_given(kPoolIdleTimeout)) return {};
-  return {"idle_timeout",
-          "'idle_timeout' applies to the connections of Envoy's clients, and has no effect on those to its servers",
-          true, "for those, write `common_http_protocol_options: { idle_timeout: ... }`; Envoy's default is 1h"};
-}
-
 }  // namespace
 
 // route_components.proto, circuit_breaker.proto, outlier_detection.proto, health_check.proto and protocol.proto; other
@@ -214,7 +206,6 @@ Preset envoy() {
                              product.duration("max_ejection_time") < product.duration("base_ejection_time"),
                          "max_ejection_time", "max_ejection_time must be at least base_ejection_time"),
                 incomplete_health_check(product),
-                ambiguous_idle_timeout(product),
                 unknown_word(product, "retriable_status_codes", kStatuses),
                 unknown_word(product, "retry_on", kConditions)};
       },

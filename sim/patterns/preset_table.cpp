@@ -1,6 +1,7 @@
 #include "patterns/preset_table.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -47,16 +48,32 @@ ProductSetting also_named(std::string_view other_names, ProductSetting setting) 
   return setting;
 }
 
-ProductSetting without_effect(std::string_view name, std::string_view reason) {
-  return {.name = name, .default_text = "none", .no_effect = reason};
+ProductSetting harmless(std::string_view names) {
+  return {.name = names, .default_text = "none", .treatment = SettingClass::harmless};
 }
+
+ProductSetting not_modelled(std::string_view names, std::string_view reason, std::string_view nearest,
+                            std::string_view neutral) {
+  return {.name = names,
+          .default_text = "none",
+          .treatment = SettingClass::unmodelled,
+          .reason = reason,
+          .nearest = nearest,
+          .neutral = neutral};
+}
+
+ProductSetting without_effect(std::string_view name, std::string_view reason) { return not_modelled(name, reason); }
 
 Objection error_if(bool applies, std::string_view settings, std::string message) {
   return {settings, applies ? std::move(message) : ""};
 }
 
+Objection not_modelled_if(bool applies, std::string_view settings, std::string reason, std::string_view nearest) {
+  return {settings, applies ? std::move(reason) : "", true, nearest};
+}
+
 Objection warning_if(bool applies, std::string_view settings, std::string message) {
-  return {settings, applies ? std::move(message) : "", true};
+  return error_if(applies, settings, std::move(message));
 }
 
 namespace {
@@ -70,8 +87,12 @@ Preset mosquitto() {
           {{"max_queued_messages", "1000", "", "max_queued", integer, "0..2147483647"},
            {"persistence", "false", "", "persistence"},
            {"autosave_interval", "30min", "s", "autosave_interval"},
-           without_effect("max_inflight_messages", "only each client's `receive_maximum` limits them"),
-           without_effect("persistent_client_expiration", "only each client's `session_expiry` ends its session")},
+           not_modelled("max_inflight_messages", "each client sets its own limit", "receive_maximum", "20"),
+           not_modelled("persistent_client_expiration", "each client sets when its session ends", "session_expiry"),
+           not_modelled("max_queued_bytes,max_inflight_bytes", "only messages are counted", "max_queued_messages", "0"),
+           not_modelled("autosave_on_changes", "the broker saves at intervals", "autosave_interval", "false"),
+           harmless("listener,allow_anonymous,password_file,persistence_file,persistence_location,pid_file,log_dest,"
+                    "log_type")},
           {{"keep_alive_check", "6s"}},
           nullptr,
           {{"autosave_interval", "'persistence'", [](Product product) { return product.boolean("persistence"); }}}};
@@ -96,7 +117,9 @@ Preset cassandra_node() {
        also_named("max_hint_window_in_ms", {"max_hint_window", "3h", "ms", "max_hint_window"}),
        also_named("commitlog_sync_period_in_ms", {"commitlog_sync_period", "10s", "ms", "commitlog_sync_period"}),
        {"gc_grace_seconds", "240h", "s", "grace", duration, "0s.."},
-       without_effect("num_tokens", "the number of a node's tokens is not modelled")},
+       not_modelled("num_tokens", "every node has a fixed number of tokens", "", "16"),
+       not_modelled("commitlog_sync", "the log is always synced periodically", "commitlog_sync_period", "periodic"),
+       harmless("cluster_name,listen_address,rpc_address,data_file_directories,commitlog_directory,hints_directory")},
       {{"timeout", "write_request_timeout",
         [](Product product) { return raised(product.duration("write_request_timeout")); }},
        {"read_timeout", "read_request_timeout",
@@ -120,6 +143,7 @@ Preset client_go() {
        {"RenewDeadline", "10s", "", "", duration, "1ms.."},
        {"RetryPeriod", "2s", "", "retry_period"},
        {"ReleaseOnCancel", "false", "", "release_on_stop"},
+       harmless("Name"),
        {"", "none", "", "renew_deadline"},
        {"", "kubernetes", "", "recipe"}},
       {{"recipe", "kubernetes"},
@@ -136,13 +160,24 @@ Preset client_go() {
         return {
             error_if(deadline >= product.duration("LeaseDuration") && product.word("recipe") == "kubernetes",
                      "RenewDeadline,renew_deadline,LeaseDuration", "RenewDeadline must be shorter than LeaseDuration"),
-            warning_if(deadline * 5 <= product.duration("RetryPeriod") * 6, "RetryPeriod,RenewDeadline",
-                       "client-go requires RenewDeadline to be longer than 1.2 times RetryPeriod")};
+            error_if(deadline * 5 <= product.duration("RetryPeriod") * 6, "RetryPeriod,RenewDeadline",
+                     "client-go requires RenewDeadline to be longer than 1.2 times RetryPeriod")};
       },
       {},
       {{"the API server between the candidates and etcd", "call.crash call.kill call.pause call.isolate"},
        {"the exit of a leader that fails to renew (here it competes again at once)", "pause isolate partition"}},
       {"m=1min", true}};
+}
+
+// Splits the rows that list several settings.
+std::vector<Preset> with_single_names(std::vector<Preset> table) {
+  for (Preset& preset : table)
+    for (ProductSetting row : std::exchange(preset.settings, {}))
+      for (const std::string_view name : parts_between(row.name, ",")) {
+        row.name = name;
+        preset.settings.push_back(row);
+      }
+  return table;
 }
 
 }  // namespace
@@ -151,23 +186,11 @@ Preset client_go() {
 
 std::span<const Preset> presets() {
   using namespace products;
-  static const std::vector<Preset> table{etcd_version("etcd-3.4", "etcd 3.4", "false"),
-                                         etcd_version("etcd-3.5", "etcd 3.5, which turns pre-vote on", "true"),
-                                         zookeeper_server(),
-                                         client_go(),
-                                         mongodb(),
-                                         patroni(),
-                                         redis(),
-                                         cassandra_node(),
-                                         kafka_broker(),
-                                         kafka_producer(),
-                                         kafka_consumer(),
-                                         cloud_pubsub(),
-                                         mosquitto(),
-                                         debezium(),
-                                         nginx(),
-                                         haproxy(),
-                                         envoy()};
+  static const std::vector<Preset> table =
+      with_single_names({etcd_version("etcd-3.4", "etcd 3.4", "false"),
+                         etcd_version("etcd-3.5", "etcd 3.5, which turns pre-vote on", "true"), zookeeper_server(),
+                         client_go(), mongodb(), patroni(), redis(), cassandra_node(), kafka_broker(), kafka_producer(),
+                         kafka_consumer(), cloud_pubsub(), mosquitto(), debezium(), nginx(), haproxy(), envoy()});
   return table;
 }
 

@@ -17,11 +17,19 @@ Objection unknown_word(Product product, std::string_view name, std::string_view 
 // Rows of Preset::settings. A section holds the settings whose names begin with its own and a dot.
 ProductSetting product_section(std::string_view name);
 ProductSetting also_named(std::string_view other_names, ProductSetting setting);
-// `reason` follows "'NAME' has no effect:".
+// In these two, `names` can list several settings, separated by commas. Formulas cannot read their values.
+ProductSetting harmless(std::string_view names);
+// `reason` follows "'NAME' is not modelled:". `neutral` has the values that equal what the model does, separated by
+// `|`. Each is a word, a list with commas, or a number, time or size, or a range of those such as "1h..".
+ProductSetting not_modelled(std::string_view names, std::string_view reason, std::string_view nearest = {},
+                            std::string_view neutral = {});
 ProductSetting without_effect(std::string_view name, std::string_view reason);
 
 // No objection unless `applies`.
 Objection error_if(bool applies, std::string_view settings, std::string message);
+// For a value of a modelled row that the model lacks. If `left_out` lists the setting, the formulas still get the
+// value.
+Objection not_modelled_if(bool applies, std::string_view settings, std::string reason, std::string_view nearest = {});
 Objection warning_if(bool applies, std::string_view settings, std::string message);
 
 Preset etcd_version(std::string_view name, std::string_view help, std::string_view pre_vote);

@@ -3,6 +3,7 @@
 // The table is in preset_table.cpp, and scenario/language/apply_presets.h applies it.
 #pragma once
 
+#include <cstdint>
 #include <set>
 #include <span>
 #include <string>
@@ -19,6 +20,12 @@ inline constexpr std::string_view kCallPath = "call.";
 // The value of a time, size or count that has no limit. The kind's setting gets the upper end of its range.
 inline constexpr std::string_view kUnlimited = "unlimited";
 
+enum class SettingClass : std::uint8_t {
+  modelled,
+  harmless,    // cannot affect a result, and is accepted in silence
+  unmodelled,  // could affect a result, and is refused unless its value is neutral or the group's `left_out` lists it
+};
+
 struct ProductSetting {
   std::string_view name;          // the product's; empty where a formula only needs to read the setting at `path`
   std::string_view default_text;  // the product's default, in the scenario language
@@ -30,7 +37,8 @@ struct ProductSetting {
   std::string_view range = {};
   // Separated by commas. In any name, a dot after the name of a setting of type `section` leads into that section.
   std::string_view other_names = {};
-  std::string_view no_effect = {};  // if Orrery has no counterpart: the reason, for the warning
+  SettingClass treatment = SettingClass::modelled;
+  std::string_view reason = {}, nearest = {}, neutral = {};  // as in not_modelled() of preset_table.h
 
   std::string_view key() const { return name.empty() ? path : name; }
   // `name`, then the other names.
@@ -58,16 +66,13 @@ struct PresetValue {
   std::string (*formula)(const ProductValues& product) = nullptr;
 };
 
-// The note of a warning about values that the product refuses.
-inline constexpr std::string_view kProductRefusalNote = "this runs in Orrery, but the product would not accept it";
-
-// What is wrong with a combination of values; usually, the product refuses it. If any release has run that combination,
-// this must be a warning, and the run uses the values as they are given.
+// What is wrong with a value, or with a combination of values.
 struct Objection {
   std::string_view settings = {};  // separated by commas; the message is located at the first one that is given
   std::string text = {};           // empty: there is no objection
-  bool is_warning = false;
-  std::string_view note = kProductRefusalNote;  // of a warning
+  // Otherwise the product refuses the values. With this, `text` is the reason, and `left_out` can list the setting.
+  bool is_unmodelled = false;
+  std::string_view nearest = {};  // the nearest modelled setting
 };
 using Objections = std::vector<Objection>;
 

@@ -11,6 +11,21 @@
 
 namespace orrery::reference {
 
+namespace {
+
+std::string class_text(const ProductSetting& setting) {
+  if (setting.treatment == SettingClass::harmless) return "Cannot affect a result";
+  if (setting.type == ParameterType::section) return "A section, as in the product";
+  if (setting.treatment == SettingClass::modelled) return fmt::format("Default {}", setting.default_text);
+  std::string text = fmt::format("Not modelled: {}", setting.reason);
+  if (!setting.nearest.empty()) text += fmt::format(". Nearest: `{}`", setting.nearest);
+  if (!setting.neutral.empty())
+    text += fmt::format(". Accepted values: {}", fmt::join(parts_between(setting.neutral, "|"), " or "));
+  return text;
+}
+
+}  // namespace
+
 std::string preset_place(const Preset& preset) {
   if (!preset.section.empty()) return fmt::format("in the section `{}`", preset.section);
   return fmt::format("on kind {}", fmt::join(words(preset.kinds), " or "));
@@ -28,9 +43,7 @@ NamedTexts product_setting_rows(const Preset& preset) {
   NamedTexts rows;
   for (const ProductSetting& setting : preset.settings) {
     if (setting.name.empty()) continue;
-    std::string text = !setting.no_effect.empty()               ? fmt::format("No effect: {}", setting.no_effect)
-                       : setting.type == ParameterType::section ? "A section, as in the product"
-                                                                : fmt::format("Default {}", setting.default_text);
+    std::string text = class_text(setting);
     if (!setting.unit.empty()) text += fmt::format("; a plain number is in {}", setting.unit);
     if (setting.type == ParameterType::choice) text += fmt::format("; one of {}", setting.bounds());
     for (const std::string_view pair : words(setting.spellings()))

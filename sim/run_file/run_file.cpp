@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/value_text.h"
+#include "input/installation.h"
 #include "run/story.h"
 #include "run/tone_text.h"
 #include "run_file/damage.h"
@@ -23,6 +24,7 @@
 #include "run_file/statements.h"
 #include "run_file/target_file.h"
 #include "run_file/versions.h"
+#include "scenario/stored_text.h"
 #include "text/json.h"
 #include "text/safe_text.h"
 
@@ -137,6 +139,7 @@ class RunFile::Impl {
     head_.seed = static_cast<std::uint64_t>(meta_number(statements_, "seed"));
     for (const auto& item : meta_json(statements_, "overrides"))
       head_.overrides.emplace_back(item.at(0).get<std::string>(), item.at(1).get<std::string>());
+    if (head_.version != program_version()) head_.source = stored_text(head_.source, {head_.variant, head_.overrides});
     for (const auto& item : meta_json(statements_, "patterns")) head_.patterns.push_back(item.get<std::string>());
     meta_json_text(statements_, "result");  // checked here, so that result() need not fail
     info_.names = &names_;

@@ -15,13 +15,16 @@
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/language.h"
+#include "scenario/language/left_out.h"
 #include "scenario/language/manifest_fragment.h"
 #include "scenario/language/path_hint.h"
 #include "scenario/language/settings.h"
 #include "scenario/language/several_values.h"
+#include "scenario/language/stored_settings.h"
 #include "scenario/library.h"
 #include "scenario/read_choices.h"
 #include "scenario/read_scenario.h"
+#include "scenario/stored_text.h"
 #include "scenario/system/derived_settings.h"
 #include "text/quoted.h"
 
@@ -178,18 +181,19 @@ class Loader {
         if (!is_of_base || is_chosen_alone) reporter_.add(std::move(found));
       }
     }
-    warn_of_idle_settings();
+    report_idle(conditional_, Diagnostic::Severity::warning);
+    report_idle(left_out_, Diagnostic::Severity::error);
     return wanted;
   }
 
   // A setting of the file may be meant for one variant, or for other overrides.
-  void warn_of_idle_settings() {
-    for (auto one = conditional_.begin(); one != conditional_.end(); ++one) {
+  void report_idle(const std::vector<std::pair<Place, std::string>>& settings, Diagnostic::Severity severity) {
+    for (auto one = settings.begin(); one != settings.end(); ++one) {
       const auto is_same = [&](const auto& other) { return other.first == one->first; };
       const auto has_effect = [&](const auto& other) { return is_same(other) && other.second.empty(); };
-      if (std::none_of(conditional_.begin(), one, is_same) && std::ranges::none_of(conditional_, has_effect) &&
+      if (std::none_of(settings.begin(), one, is_same) && std::ranges::none_of(settings, has_effect) &&
           (overrides_.empty() || one->first.source != 0))
-        reporter_.warning(one->first, one->second);
+        reporter_.add({one->first, severity, one->second, {}});
     }
   }
 
@@ -197,6 +201,7 @@ class Loader {
                         Reporter& found) {
     YamlNode root = file;
     LoadContext load{found, text_.directory, !overrides_.empty(), variant != nullptr ? &variants : nullptr};
+    load.is_stored = root.find(kStoredKey) != nullptr;
     // A change that switches a call's policy off must also hold against a default that a later change adds.
     const auto is_default = [](const auto& change) { return change.path.starts_with(kCallDefaults); };
     if (root.find(kCallDefaults) == nullptr &&
@@ -205,10 +210,14 @@ class Loader {
       put(root, kCallDefaults, empty_map());
     if (variant != nullptr) apply_variant(load, root, *variant);
     for (const Override& one : overrides_) change_setting(load, root, one);
+    erase_removed_settings(load, root);
     if (variant != nullptr || !overrides_.empty()) drop_lost_knobs(root, file);
     resolve_aliases(load, root);
     apply_call_defaults(load, root);
     std::vector<Caveat> caveats = apply_presets(load, root);
+    const LeftOut left_out = check_left_out(load, root);
+    std::ranges::copy(left_out.caveats, std::back_inserter(caveats));
+    std::ranges::copy(left_out.names, std::back_inserter(left_out_));
     derive_settings(root);
     Scenario scenario = read_scenario(load, root, variant != nullptr ? variant->variant.id : "");
     std::ranges::move(manifest_caveats(load, root), std::back_inserter(caveats));
@@ -228,6 +237,7 @@ class Loader {
 
   static void change_setting(LoadContext& load, YamlNode& root, const Override& change) {
     translate_manifests(load, root);  // the messages are about the file as it is written
+    if (refuse_removed_path(load, root, change.path, change.path_place)) return;
     const auto setting = find_setting(root, change.path, &change.value);
     if (setting) {
       apply_setting(root, *setting, change.value);
@@ -253,7 +263,7 @@ class Loader {
         did_you_mean(options_.variant, known));
   }
 
-  std::vector<std::pair<Place, std::string>> conditional_;  // of all variants
+  std::vector<std::pair<Place, std::string>> conditional_, left_out_;  // of all variants
   const ScenarioText& text_;
   const std::optional<YamlNode>& root_;
   const LoadOptions& options_;

@@ -12,6 +12,7 @@ namespace orrery::teaching {
 inline constexpr const char* kExerciseFile = "exercise.yaml";
 // In its place, in the folder of a frozen challenge.
 inline constexpr const char* kChallengeFile = "challenge.yaml";
+inline constexpr const char* kFrozenFile = "frozen.txt";
 inline constexpr std::string_view kSolutionsEnding = ".solutions.yaml";
 
 // What a course can list.

@@ -1,14 +1,15 @@
-"""Settings of presets that a release accepted still run, even if the product would refuse them."""
+"""Settings that a release accepted, and that are now refused, still run in a stored scenario."""
+import re
 import unittest
 
 import suite
-from harness import ProgramTest
+from harness import VERDICTS, ProgramTest
 
 PRODUCER = "kind: publisher, like: kafka, publishes_to: bus, "
 CONSUMER = "kind: consumer, like: kafka, subscribes_to: bus, "
 ELECTED = "kind: scheduled-job, election: { coordinator: store, like: client-go, "
 PROXY = "kind: ambassador, calls: { web: {} }, "
-# Groups of 0.3.0, each with a part of every warning that it gets.
+# Groups of 0.3.0, each with a part of every warning that it gets in a stored scenario.
 GROUPS = {
     CONSUMER + "session.timeout.ms: 4000, heartbeat.interval.ms: 1000": ["outside 6s..1800s"],
     CONSUMER + "session: 2s, heartbeat: 500ms": ["outside 6s..1800s"],
@@ -38,47 +39,62 @@ system:
 faults:
   - { at: 6s, crash: one-1 }
 """
-IDLE_ENVOY = """orrery: 1
-title: Envoy in front of a server that closes idle connections after 5 s
-run_for: 120s
-network: { latency: 20ms }
+MOSQUITTO = """orrery: 1
+title: A broker beside a service
+run_for: 1s
 system:
-  user: { kind: client, arrivals: constant rate=0.199/s, calls: { proxy: { timeout: 2s } } }
-  proxy: { kind: ambassador, like: envoy, connection_pool: {}, calls: { web: {} } }
-  web: { kind: service, service_time: 1ms, idle_timeout: 5s }
+  user: { kind: client, arrivals: constant rate=5/s, calls: { web: { timeout: 1s } } }
+  web: { kind: service }
+  mqtt: { kind: mqtt-broker, like: mosquitto }
+result: The broker has run, and {success_rate of user} succeeded.
 """
+REFUSED = "like: mosquitto, max_queued_bytes: 4096"
 
 
 class Presets(ProgramTest):
-    def scenario(self, group: str) -> str:
+    def scenario(self, group: str, more: str = "") -> str:
         self.write("s.yaml", f"orrery: 1\ntitle: A product\nrun_for: 1s\nsystem:\n  one: {{ {group} }}\n"
-                             "  web: { kind: service }\n  store: { kind: etcd }\n  bus: { kind: broker }\n")
+                             "  web: { kind: service }\n  store: { kind: etcd }\n  bus: { kind: broker }\n" + more)
         return "s.yaml"
 
     @suite.slow
-    def test_each_group_runs_with_its_warnings(self) -> None:
+    def test_each_stored_group_runs_with_its_warnings(self) -> None:
         for group, parts in GROUPS.items():
             with self.subTest(group):
-                printed = self.orrery("run", self.scenario(group), "--quiet").stderr
+                printed = self.orrery("run", self.scenario(group, "x-stored: true\n"), "--quiet").stderr
                 warnings = [line for line in printed.splitlines() if line.startswith("s.yaml:5:")]
                 for warning, part in zip(warnings, parts, strict=True):
                     self.assertIn(part, warning)
 
-    def test_envoys_idle_timeout_reaches_its_pool_and_the_bare_name_keeps_its_meaning(self) -> None:
-        def success_rate(*options: str) -> float:
-            report = self.json("run", self.write("s.yaml", IDLE_ENVOY), "--measure", "success_rate of user", *options)
-            return report["runs"][0]["measures"][0]["value"]
+    def store_refused_setting(self, file: str, table: str, column: str) -> None:
+        self.sql(file, f"UPDATE {table} SET {column} = replace({column}, 'like: mosquitto', '{REFUSED}')")
 
-        bare = "--set=system.proxy.idle_timeout=4s"
-        self.assertLess(success_rate(), 0.8)
-        self.assertEqual(success_rate("--set=system.proxy.common_http_protocol_options={ idle_timeout: 4s }"), 1)
-        self.assertEqual(success_rate(bare), success_rate())
-        self.assertRegex(self.orrery("run", "s.yaml", bare, codes=(1,)).stderr,
-                         "(?s)warning: 'idle_timeout'.*common_http_protocol")
+    def test_a_run_file_with_a_refused_setting_opens(self) -> None:
+        self.orrery("run", self.write("s.yaml", MOSQUITTO), "--trace=run.orrery", codes=VERDICTS)
+        self.store_refused_setting("run.orrery", "meta", "value")
+        self.sql("run.orrery", "UPDATE meta SET value = '0.5.0 (6fd3858)' WHERE key = 'version'")
+        self.orrery("export", "run.orrery", "--to=html", "--out=page.html")
+        self.assertIn("The broker has run", (self.folder / "page.html").read_text())
 
-    def test_a_warning_hides_no_error(self) -> None:
-        file = self.scenario(PROXY + "like: nginx, fail_timeout: 1500ms, proxy_next_upstream: http_418")
-        self.assertIn("'http_418' is not modelled", self.orrery("validate", file, codes=(2,)).stderr)
+    def test_a_stored_run_with_a_refused_setting_is_repeated(self) -> None:
+        self.orrery("batch", self.write("s.yaml", MOSQUITTO), "--seeds=1..2", "--measure=success_rate of user",
+                    "--out=results", "--jobs=1")
+        self.store_refused_setting("results/results.sqlite", "scenarios", "source")
+        self.assertIn("warning: 'max_queued_bytes'", self.orrery("rerun", "results", "--seed=1").stderr)
+
+    def test_only_a_frozen_challenge_may_have_a_refused_setting(self) -> None:
+        self.unpack_archive("frozen.challenge.d752f762")
+        challenge = self.folder / "term/challenge.yaml"
+        group = f"\n    mqtt: {{ kind: mqtt-broker, {REFUSED} }}\n"
+        challenge.write_text(challenge.read_text().replace("\n  system:\n", "\n  system:" + group, 1))
+        self.write("new/challenge.yaml", challenge.read_text())
+        self.assertIn("is not modelled", self.orrery("exercise", "./new", "start", codes=(2,)).stderr)
+        digest = re.findall(r"its digest is (\w+)", self.orrery("exercise", "./term", "start", codes=(2,)).stderr)[0]
+        self.write("term/frozen.txt", f"exercise_digest: {digest}\norrery_version: 0.4.0 (d752f76)\n")
+        self.orrery("exercise", "./term", "start")
+        self.write("start/design.yaml", re.sub("x-stored.*", "", (self.folder / "start/design.yaml").read_text()))
+        self.orrery("grade", "./term", "start", "--no-shrink", "--out=out", codes=(0, 1))
+        self.assertEqual([row["points"] for row in self.csv("out/grades.csv")], ["20"])
 
     def test_explain_proposes_nothing_that_the_product_refuses(self) -> None:
         printed = self.orrery("explain", self.write("s.yaml", CONSUMER_CRASH), "--jobs=1").stdout

@@ -25,9 +25,9 @@ REFUSED = "refused: "
 # Released files may have these, so they get a warning instead of an error.
 NEVER_USED = {("controller", "bytes_per_key"): "scenarios/publish-subscribe/fail-over.yaml",
               ("replica-shard", "catch_up_rounds"): "scenarios/sharding/replica-sets.yaml"}
-GENERAL = {"kind", "label", "count", "on", "beside", "per_host", "calls", "handles", "deployment"}
-# The descriptions of other names for a setting, and of a product's names that only get a warning.
-NO_SETTINGS = ("Alias of", "Accepted without effect")
+GENERAL = {"kind", "label", "count", "on", "beside", "per_host", "calls", "handles", "deployment", "left_out"}
+# The descriptions of other names for a setting, and of a product's settings that are not modelled.
+NO_SETTINGS = ("Alias of", "Not modelled")
 ANY_KIND, DEPLOYMENT_SCENARIO = "any", "tests/supervisor/data/every-setting.yaml"
 QUANTITY = re.compile(r"(\d+(?:\.\d+)?)(ns|us|ms|s|min|h|B|KiB|MiB|/s|%|)(?![\w.])|(\d+)(ms|s)(?=\.\.)")
 

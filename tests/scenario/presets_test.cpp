@@ -147,10 +147,10 @@ TEST_CASE("a setting that the product ignores causes a warning and sets nothing"
 
 TEST_CASE("an objection is located at the setting that it is about, under either name") {
   for (const char* setting : {"delivery.timeout.ms: 1000", "delivery_timeout: 1s"}) {
-    const Scenario scenario = load(with_group(kProducer + "linger.ms: 9,\n    " + setting));
-    REQUIRE(scenario.warnings.size() == 1);
-    CHECK(scenario.warnings.front().line == 6);
-    CHECK(scenario.groups.front().values.duration("delivery_timeout") == 1_s);
+    const auto scenario = try_load(with_group(kProducer + "linger.ms: 9,\n    " + setting));
+    REQUIRE_FALSE(scenario);
+    CHECK(scenario.error().size() == 1);
+    CHECK(scenario.error().front().line == 6);
   }
 }
 
@@ -211,42 +211,19 @@ TEST_CASE("a product's common names set their counterparts, in the product's uni
   }
 }
 
-TEST_CASE("a product's name that has no effect causes one warning at its place") {
+TEST_CASE("a setting that the product itself ignores causes one warning at its place") {
   const std::string proxy = "kind: ambassador, calls: { other: {} }, like: ";
   for (const auto& [group, settings] : std::vector<std::pair<std::string, std::string>>{
-           {proxy + "envoy, ",
-            "idle_timeout: 0s;stream_idle_timeout: 5s;max_connection_duration: 1s;"
-            "consecutive_gateway_failure: 3"},
            {proxy + "envoy, ", "budget_percent: 25"},
            {proxy + "envoy, lb_policy: MAGLEV, ", "slow_start_window: 5s"},
            {proxy + "envoy, retry_on: 5xx, budget_percent: 10, ", "max_retries: 0"},
-           {proxy + "nginx, ",
-            "proxy_http_version: 1.1;worker_connections: 768;keepalive_time: 1h;proxy_buffering: off;"
-            "send_timeout: 60"},
-           {proxy + "haproxy, ",
-            "mode: http;maxqueue: 9;timeout http-request: 5s;timeout http-keep-alive: 1s;"
-            "option http-server-close: true;pool-purge-delay: 1s"},
-           {"kind: broker, like: kafka, ",
-            "retention.bytes: -1;cleanup.policy: [compact, delete];"
-            "offsets.topic.replication.factor: 3"},
+           {proxy + "haproxy, ", "pool-purge-delay: 1s"},
            {"kind: broker, like: kafka, log.retention.ms: 5000, ", "log.retention.hours: 168"},
-           {kProducer, "retries: 3;transactional.id: one;buffer.memory: 1024;compression.type: lz4"},
-           {kConsumer, "group.id: one;fetch.min.bytes: 1;fetch.max.wait.ms: 500"},
-           {"kind: etcd, like: etcd-3.5, ", "quota-backend-bytes: 1024;auto-compaction-retention: 1h"},
-           {"kind: zookeeper, like: zookeeper, ", "initLimit: 10;minSessionTimeout: 4000;maxSessionTimeout: 9000"},
-           {"kind: database, count: 2, like: patroni, ",
-            "primary_start_timeout: 300;failsafe_mode: true;use_pg_rewind: true;synchronous_commit: remote_apply"},
-           {"kind: shard, like: redis, ",
-            "appendonly: yes;appendfsync: always;cluster-require-full-coverage: no;"
-            "min-replicas-to-write: 1"},
-           {"kind: quorum-store, count: 3, like: cassandra-4.1, ", "num_tokens: 16"},
-           {"kind: raft, like: mongodb, ", "heartbeatTimeoutSecs: 10;catchUpTimeoutMillis: -1;chainingAllowed: false"},
-           {"kind: mqtt-broker, like: mosquitto, ", "max_inflight_messages: 20;persistent_client_expiration: 2d"}})
+           {"kind: etcd, like: etcd-3.5, ", "auto-compaction-retention: 1h"},
+           {"kind: database, count: 2, like: patroni, ", "synchronous_commit: remote_apply"}})
     for (const std::string_view setting : parts_between(settings, ";")) {
       INFO(group << setting);
-      const std::string directory =
-          group.starts_with("kind: shard") ? "  map: { kind: shard-directory, shards: one }\n" : "";
-      const Scenario scenario = load(with_group(std::string(group).append("\n    ").append(setting)) + directory);
+      const Scenario scenario = load(with_group(std::string(group).append("\n    ").append(setting)));
       REQUIRE(scenario.warnings.size() == 1);
       CHECK(scenario.warnings.front().line == 6);
       CHECK_THAT(scenario.warnings.front().text, Catch::Contains(std::string(setting.substr(0, setting.find(':')))) &&
@@ -290,15 +267,6 @@ TEST_CASE("Envoy's sections set the same as its plain names, and overrides reach
   CHECK_FALSE(changed("health_checks", "none").has("health_check"));
 }
 
-TEST_CASE("what a preset skips in a product's section causes a warning") {
-  for (const auto& [section, warning] : std::vector<std::pair<std::string, std::string>>{
-           {"retry_policy: { retry_on: 5xx, num_retrys: 2 }", "did you mean 'num_retries'"},
-           {"circuit_breakers: { thresholds: [{ max_requests: 1 }, { max_requests: 2 }] }", "only the first item"},
-           {"health_checks: [{ interval: 1s }]", "Envoy requires timeout"}})
-    CHECK_THAT(load(with_group("kind: ambassador, like: envoy, calls: { other: {} }, " + section)).warnings.str(),
-               Catch::Contains(warning));
-}
-
 TEST_CASE("a knob takes the product's values") {
   const Scenario scenario = load(with_group("kind: broker, like: kafka") +
                                  "knobs:\n  - { path: system.one.retention.ms, values: [-1, 1000] }\n"
@@ -331,6 +299,8 @@ TEST_CASE("a product's setting that is wrong or would be ignored is an error at 
            {"kind: ambassador, like: haproxy, timeout server: 25d" + call, "at most"},
            {"kind: ambassador, like: nginx, proxy_next_upstream: http_418" + call, "'http_418' is not modelled"},
            {"kind: ambassador, like: envoy, num_retries: 3" + call, "retry_on"},
+           {"kind: ambassador, like: envoy, retry_policy: { retry_on: 5xx, num_retrys: 2 }" + call, "unknown key"},
+           {"kind: ambassador, like: envoy, health_checks: [{ interval: 1s }]" + call, "Envoy requires timeout"},
            {"kind: ambassador, like: envoy, retry_policy: 5xx" + call, "expected a map"},
            {"kind: ambassador, like: envoy, retry_on: 5xx, retry_policy: { retry_on: reset }" + call, "two spellings"},
            {"kind: ambassador, like: envoy, max_ejection_time: 1s" + call, "at least base_ejection_time"},

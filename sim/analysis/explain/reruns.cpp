@@ -8,7 +8,6 @@
 #include "analysis/moves/figures.h"
 #include "findings/text.h"
 #include "kit/captions.h"
-#include "patterns/presets.h"
 #include "patterns/registry.h"
 #include "run/child_process.h"
 #include "run/run.h"
@@ -110,14 +109,7 @@ RunBody Reruns::body_of(const Rerun& rerun) const {
 tl::expected<Scenario, Diagnostics> Reruns::load(const Rerun& rerun) const {
   LoadOptions options{scenario_.variant, scenario_.overrides};
   options.overrides.insert(options.overrides.end(), rerun.overrides.begin(), rerun.overrides.end());
-  auto changed = parsed_.load(options);
-  if (!changed) return changed;
-  // A remedy must be possible in the real product.
-  for (const Diagnostic& warning : changed->warnings)
-    if (warning.note.find(kProductRefusalNote) != std::string::npos &&
-        std::ranges::count(scenario_.warnings, warning.text, &Diagnostic::text) == 0)
-      return tl::unexpected(Diagnostics(warning));
-  return changed;
+  return parsed_.load(options);
 }
 
 const Reruns::Loaded& Reruns::loaded(const Rerun& rerun) const {

@@ -12,7 +12,7 @@
 #include "experiment/report/report_files.h"
 #include "experiment/storage/results_folder.h"
 #include "experiment/storage/stored_levels.h"
-#include "scenario/loader.h"
+#include "scenario/stored_text.h"
 
 namespace orrery::experiment {
 
@@ -159,7 +159,7 @@ tl::expected<Recorded, std::string> find_recorded(const fs::path& results, const
   }
   InputContents contents;
   return Recorded{scenario.name,
-                  scenario.source,
+                  stored_text(scenario.source, {scenario.variant, scenario.overrides}),
                   scenario.variant,
                   scenario.overrides,
                   {seed, outcome_from(run.text(0)), std::string(run.text(1)), std::string(run.text(2))},

@@ -12,6 +12,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/product_sections.h"
 #include "scenario/language/setting_aliases.h"
+#include "scenario/language/stored_settings.h"
 #include "services/calls/policies.h"
 #include "text/ascii.h"
 #include "text/words.h"
@@ -103,6 +104,24 @@ std::string in_scenario_language(const ProductSyntax& syntax, const ProductSetti
   return zero != "0" && amount_of(type, text) == 0 ? zero : text;
 }
 
+bool is_neutral_value(const ProductSyntax& syntax, const ProductSetting& setting, const YamlNode& value) {
+  if (value.is_none()) return true;
+  std::string text = value.is_map() ? flow_text(value) : value.text;
+  for (const YamlNode& item : value.items) text.append(text.empty() ? "" : ",").append(flow_text(item));
+  const auto word = [&](std::string_view one) {
+    return in_scenario_language(syntax, setting, ParameterType::boolean, ascii::lower(one));
+  };
+  return !text.empty() && std::ranges::any_of(parts_between(setting.neutral, "|"), [&](std::string_view neutral) {
+    const std::vector<std::string_view> ends = parts_between(neutral, "..");
+    for (const ParameterType type : {ParameterType::integer, ParameterType::duration, ParameterType::size})
+      if (const auto low = amount_of(type, ends.front()),
+          amount = amount_of(type, in_scenario_language(syntax, setting, type, text));
+          low && amount)
+        return amount >= low && (ends.back().empty() || amount <= amount_of(type, ends.back()));
+    return word(text) == word(neutral);
+  });
+}
+
 class PresetWriter {
  public:
   // `map` holds `like`.
@@ -118,7 +137,7 @@ class PresetWriter {
 
   void apply() {
     for (YamlNode* holder : {&map_, only_call()})
-      if (holder != nullptr) flatten_product_sections(load_.reporter, preset_, *holder, holder != &map_);
+      if (holder != nullptr) flatten_product_sections(load_, preset_, group_, *holder, holder != &map_);
     for (const ProductSetting& setting : preset_.settings) read(setting);
     if (preset_.objections != nullptr) report(preset_.objections(product_));
     for (const ProductSetting& setting : preset_.settings) drop_if_idle(setting);
@@ -138,11 +157,15 @@ class PresetWriter {
       const std::vector<std::string_view> names = parts_between(objection.settings, ",");
       const auto named = std::ranges::find_if(names, [&](std::string_view name) { return places_.contains(name); });
       const Place place = named != names.end() ? places_.at(*named) : place_;
-      if (objection.is_warning) {
-        load_.reporter.warning(place, objection.text, std::string(objection.note));
+      if (objection.is_unmodelled) {
+        const std::string_view name = named != names.end() ? *named : names.front();
+        const auto given = given_.find(name);
+        load_.unmodelled.push_back({group_, given != given_.end() ? given->second.key : std::string(name), place,
+                                    objection.text, std::string(objection.nearest)});
         continue;
       }
-      load_.reporter.error(place, objection.text);
+      refuse_unless_stored(load_, place, objection.text);
+      if (load_.is_stored) continue;
       // The defaults take the place of the wrong values, which would cause further errors.
       product_ = ProductValues(preset_.parameters());
       given_.clear();
@@ -257,9 +280,11 @@ class PresetWriter {
         mark_given(setting, *written);
       return;
     }
-    if (!setting.no_effect.empty())
-      return load_.reporter.warning(given->second.key_place,
-                                    fmt::format("'{}' has no effect: {}", given->second.key, setting.no_effect));
+    if (setting.treatment == SettingClass::unmodelled)
+      load_.unmodelled.push_back({group_, given->second.key, given->second.key_place, std::string(setting.reason),
+                                  std::string(setting.nearest),
+                                  is_neutral_value(preset_.syntax, setting, given->second.value)});
+    if (setting.treatment != SettingClass::modelled) return;
     const Parameter& parameter = *product_.declared().find(setting.name);
     YamlNode node = given->second.value;
     if (parameter.type == ParameterType::text && node.is_list() &&
@@ -332,7 +357,9 @@ void refuse_product_names(LoadContext& load, const Preset& preset, const NodeKin
   for (const ProductSetting& setting : preset.settings)
     for (const std::string_view name : setting.names()) {
       const YamlEntry* entry = map.find(name);
-      if (entry == nullptr || kind.parameters->find(preset.full_path(name)) != nullptr) continue;
+      if (entry == nullptr || setting.treatment == SettingClass::harmless ||
+          kind.parameters->find(preset.full_path(name)) != nullptr)
+        continue;
       // Such a key is more likely a call policy in the wrong place, and gets the hint for that.
       if (setting.type == ParameterType::section && call_policies.find(name) != nullptr) continue;
       load.reporter.error(entry->key_place,

@@ -25,17 +25,29 @@ struct ManifestCaveat {
   std::string path = "deployment", when = {};
 };
 
+// A setting of a product or a manifest that could affect a result, but is not modelled. left_out.h judges it.
+struct UnmodelledSetting {
+  std::string group;
+  std::string name;  // as `left_out` lists it
+  Place place;
+  std::string reason;        // follows "'NAME' is not modelled:"
+  std::string nearest = {};  // the nearest modelled setting
+  bool is_neutral = false;   // its value equals what the model does, so `left_out` need not list it
+};
+
 // What every part of a load needs.
 struct LoadContext {
   Reporter& reporter;
-  std::string directory;                               // of the scenario file: relative names in it start here
-  bool is_changed = false;                             // by --set
-  const std::vector<ReadVariant>* variants = nullptr;  // where they were read before
+  std::string directory;                                   // of the scenario file: relative names in it start here
+  bool is_changed = false;                                 // by --set
+  const std::vector<ReadVariant>* variants = nullptr;      // where they were read before
   std::vector<std::pair<Place, InputReport>> inputs = {};  // the files of arrivals and samples that were read
   // Settings that depend on another, each with a warning if it has no effect in this variant.
   std::vector<std::pair<Place, std::string>> conditional = {};
   std::vector<std::string> handled_labels = {};  // keys under `handles` that are not plain names
   std::vector<ManifestCaveat> approximations = {};
+  std::vector<UnmodelledSetting> unmodelled = {};
+  bool is_stored = false;  // by an earlier version; see stored_settings.h
 };
 
 class Fields {

@@ -106,6 +106,8 @@ constexpr Key kGroup[] = {
     shaped("handles", Shape::section_map,
            "Steps for each operation of a service, or each event of a consumer, by name; `other` stands for the rest",
            &handler),
+    shaped("left_out", Shape::words,
+           "Settings of the group's product or manifest that are not modelled, and that the run knowingly ignores"),
 };
 
 constexpr Key kHandler[] = {

@@ -7,6 +7,7 @@
 
 #include "core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/language/stored_settings.h"
 #include "services/calls/policies.h"
 
 namespace orrery {
@@ -19,8 +20,8 @@ bool is_below_key(std::string_view name, std::string_view key) {
 
 class SectionFlattener {
  public:
-  SectionFlattener(Reporter& reporter, const Preset& preset, YamlNode& flat)
-      : reporter_(reporter), preset_(preset), flat_(flat) {}
+  SectionFlattener(LoadContext& load, const Preset& preset, const std::string& group, YamlNode& flat)
+      : load_(load), preset_(preset), group_(group), flat_(flat) {}
 
   // The entry's key is its whole dotted path.
   void add(YamlEntry entry) {
@@ -33,10 +34,9 @@ class SectionFlattener {
       if (is_section) append({entry.key, entry.key_place, text_node(is_present ? "true" : "false", entry.key_place)});
     } else if (setting == nullptr && preset_.is_in_section(entry.key)) {
       const std::size_t dot = entry.key.rfind('.');
-      reporter_.warning(
-          entry.key_place,
-          fmt::format("{} has no effect: `like: {}` does not model it{}", in_quotes(entry.key), preset_.name,
-                      suggestion(entry.key.substr(dot + 1), keys_below(entry.key.substr(0, dot)))));
+      const std::string key = entry.key.substr(dot + 1), section = entry.key.substr(0, dot);
+      refuse_unless_stored(load_, entry.key_place, fmt::format("unknown key {} in {}", in_quotes(key), section),
+                           known_keys_note(key, keys_below(section), fmt::format("preset:{}", preset_.name)));
     } else {
       append(std::move(entry));
     }
@@ -56,7 +56,8 @@ class SectionFlattener {
       for (std::string_view name : setting.names()) {
         if (!is_below_key(name, path)) continue;
         name.remove_prefix(path.size() + 1);
-        keys.push_back(name.substr(0, name.find('.')));
+        name = name.substr(0, name.find('.'));
+        if (std::ranges::count(keys, name) == 0) keys.push_back(name);
       }
     return keys;
   }
@@ -67,12 +68,13 @@ class SectionFlattener {
     if (section.value.is_none() || (section.value.is_list() && items.empty())) return false;
     const YamlNode& content = items.empty() ? section.value : items.front();
     if (!content.is_map()) {
-      reporter_.error(section.key_place, fmt::format("{}: expected a map, found {}", section.key, found_text(content)));
+      load_.reporter.error(section.key_place,
+                           fmt::format("{}: expected a map, found {}", section.key, found_text(content)));
       return false;
     }
     if (items.size() > 1)
-      reporter_.warning(items[1].place,
-                        fmt::format("this item has no effect: only the first item of '{}' is modelled", section.key));
+      load_.unmodelled.push_back(
+          {group_, section.key + ".2", items[1].place, "only the first item of the list is used"});
     for (const YamlEntry& inner : content.entries)
       add({fmt::format("{}.{}", section.key, inner.key), inner.key_place, inner.value});
     return true;
@@ -82,11 +84,12 @@ class SectionFlattener {
     if (flat_.find(entry.key) == nullptr)
       flat_.entries.push_back(std::move(entry));
     else
-      reporter_.error(entry.key_place, fmt::format("{} is set twice; remove one", in_quotes(entry.key)));
+      load_.reporter.error(entry.key_place, fmt::format("{} is set twice; remove one", in_quotes(entry.key)));
   }
 
-  Reporter& reporter_;
+  LoadContext& load_;
   const Preset& preset_;
+  const std::string& group_;
   YamlNode& flat_;
 };
 
@@ -110,9 +113,10 @@ bool find_dotted_name(const YamlNode& node, std::string_view name, std::vector<s
 
 }  // namespace
 
-void flatten_product_sections(Reporter& reporter, const Preset& preset, YamlNode& map, bool is_call) {
+void flatten_product_sections(LoadContext& load, const Preset& preset, const std::string& group, YamlNode& map,
+                              bool is_call) {
   if (std::ranges::count(preset.settings, ParameterType::section, &ProductSetting::type) == 0) return;
-  SectionFlattener flattener(reporter, preset, map);
+  SectionFlattener flattener(load, preset, group, map);
   for (YamlEntry& entry : std::exchange(map.entries, {})) {
     if (is_call && call_policies.find(entry.key) != nullptr)
       map.entries.push_back(std::move(entry));

@@ -6,14 +6,14 @@
 #include <vector>
 
 #include "patterns/presets.h"
-#include "scenario/diagnostics.h"
-#include "scenario/document/yaml_tree.h"
+#include "scenario/language/fields.h"
 
 namespace orrery {
 
 // Replaces each section in `map` by entries with dotted keys, and by the value true or false under its own key. Keys
-// that the preset lacks get a warning. In a call, a policy keeps its meaning even if a section has the same name.
-void flatten_product_sections(Reporter& reporter, const Preset& preset, YamlNode& map, bool is_call);
+// that the preset lacks are refused. In a call, a policy keeps its meaning even if a section has the same name.
+void flatten_product_sections(LoadContext& load, const Preset& preset, const std::string& group, YamlNode& map,
+                              bool is_call);
 
 // The keys that lead to the setting in `map`, under any of its names; empty if it is absent. Items count from 1.
 std::vector<std::string> written_keys(const Preset& preset, const ProductSetting& setting, const YamlNode& map);

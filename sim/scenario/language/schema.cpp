@@ -408,14 +408,14 @@ void add_product_settings(Json& group, const Preset& preset) {
   }
   std::vector<std::pair<std::string, bool>> names;
   for (const ProductSetting& setting : preset.settings)
-    for (const std::string_view name : setting.names()) names.emplace_back(name, setting.no_effect.empty());
+    for (const std::string_view name : setting.names())
+      names.emplace_back(name, setting.treatment == SettingClass::modelled);
   for (Json* properties : holders)  // the inner one first: a new key moves what its object contains
     for (const auto& [name, has_effect] : names) {
       if (properties != holders.back() && call_policies.find(name) != nullptr) continue;
-      Json schema = {
-          {"type", {"string", "number", "boolean", "array", "object"}},
-          {"description", fmt::format("{}, with `like: {}`",
-                                      has_effect ? "Alias of a setting" : "Accepted without effect", preset.name)}};
+      Json schema = {{"type", {"string", "number", "boolean", "array", "object"}},
+                     {"description", fmt::format("{}, with `like: {}`",
+                                                 has_effect ? "Alias of a setting" : "Not modelled", preset.name)}};
       // The kind's setting of the same name also takes the product's spelling of its values.
       if (properties->contains(name)) {
         const Json own = (*properties)[name];

@@ -163,6 +163,7 @@ class GroupReader {
                                  top_keys(*kind->parameters), kind->name)
                         : Fields(load_, entry_.value, general_keys(), what_, entry_.key_place, keys_left_to_the_kind());
     read.group.label = fields.value<std::string>("label").value_or("");
+    fields.words("left_out");  // reports a wrong shape
     read_places(fields, read);
     if (kind != nullptr) {
       read.group.values = ParameterValues(*kind->parameters);
@@ -394,8 +395,10 @@ void check_guard_windows(LoadContext& load, const YamlEntry& entry, const GroupS
   for (const MetricGuard& guard : metric_guards_of(group).value_or(std::vector<MetricGuard>())) {
     if (!guard.metric->is_final) continue;
     const Place place = culprit_place(entry.value, std::string(kMetricGuardsSetting), entry.key_place);
-    const std::string text = fmt::format("group '{}': guards.window does not apply to '{}', which covers the whole run "
-                                         "so far", group.name, guard.metric->name);
+    const std::string text = fmt::format(
+        "group '{}': guards.window does not apply to '{}', which covers the whole run "
+        "so far",
+        group.name, guard.metric->name);
     if (group.values.has("guards.window"))
       load.reporter.error(place, text, "remove guards.window or this guard");
     else
@@ -434,8 +437,7 @@ void link_groups(LoadContext& load, const std::vector<const YamlEntry*>& entries
     load.reporter.error(locate(entries[position]->value, text.substr(0, text.find(':')), groups[position].place),
                         fmt::format("group '{}': {}", group->name, text));
   }
-  for (std::size_t at = 0; at < groups.size(); ++at)
-    check_guard_windows(load, *entries[at], system->groups()[at]);
+  for (std::size_t at = 0; at < groups.size(); ++at) check_guard_windows(load, *entries[at], system->groups()[at]);
 }
 
 }  // namespace

@@ -12,6 +12,8 @@
 #include "scenario/document/check_form.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/stored_text.h"
+#include "teaching/catalog.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/stage.h"
 #include "teaching/challenge/trees.h"
@@ -25,7 +27,16 @@ std::int64_t integer_at(const YamlNode& map, std::string_view key) {
   return read_integer(text_at(map, key)).value_or(0);
 }
 
-YamlNode read_start(const YamlNode& root, Reporter& reporter) {
+// A frozen challenge cannot be corrected, so it keeps the settings that are now refused.
+void mark_if_stored(YamlNode& start, const Challenge& challenge) {
+  if (std::error_code error;
+      std::filesystem::exists(std::filesystem::path(challenge.path).replace_filename(teaching::kFrozenFile), error))
+    if (const auto marked = parse_map(stored_text(document_yaml(start)));
+        marked && child(*marked, kStoredKey) != nullptr)
+      put(start, kStoredKey, *child(*marked, kStoredKey));
+}
+
+YamlNode read_start(const Challenge& challenge, const YamlNode& root, Reporter& reporter) {
   const std::vector<std::string_view> allowed{"run_for", "warm_up", "network", "call_defaults", "system", "show"};
   const YamlNode& given = *child(root, "start");
   YamlNode start = empty_map();
@@ -39,6 +50,7 @@ YamlNode read_start(const YamlNode& root, Reporter& reporter) {
                      fmt::format("start: expected {}, found {}", one_of(allowed), in_quotes(entry.key)),
                      "faults and goals belong to the stages");
   }
+  mark_if_stored(start, challenge);
   report_errors(start, given.place, reporter);
   return start;
 }
@@ -167,7 +179,7 @@ void read_rules(Challenge& challenge, const YamlNode& root, Reporter& reporter) 
   check_unique(root, "parts", "id", reporter);
   check_unique(root, "settings", "path", reporter);
   check_unique(root, "stages", "id", reporter);
-  const YamlNode start = read_start(root, reporter);
+  const YamlNode start = read_start(challenge, root, reporter);
   if (reporter.has_errors()) return;
   challenge.start = start_text(start);
   challenge.start_tree = parse_map(challenge.start).value_or(empty_map());

@@ -18,6 +18,7 @@
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/setting_aliases.h"
+#include "scenario/stored_text.h"
 #include "scenario/system/derived_settings.h"
 #include "scenario/system/read_calls.h"
 #include "scenario/system/read_steps.h"
@@ -386,7 +387,7 @@ YamlNode expanded_tree(YamlNode tree, Reporter& reporter) {
 YamlNode normal_form(const YamlNode& tree) {
   Reporter unread;
   YamlNode expanded = expanded_tree(tree, unread);
-  for (const std::string_view key : {std::string_view("title"), std::string_view("story"), kCallDefaults})
+  for (const std::string_view key : {std::string_view("title"), std::string_view("story"), kCallDefaults, kStoredKey})
     erase(expanded, key);
   return normal_section(language::scenario, expanded);
 }

@@ -11,6 +11,7 @@
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
+#include "scenario/stored_text.h"
 #include "teaching/exercise/revision.h"
 #include "text/shell_word.h"
 
@@ -124,6 +125,7 @@ tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise
   auto source = read_scenario_text(file.string());
   if (!source) return tl::unexpected(source.error());
   stage.written = source->text;
+  if (frozen_revision(exercise)) source->text = stored_text(source->text);
   stage.text = marked_as_stage(*std::move(source));
   auto scenario = load_scenario_text(stage.text);
   if (!scenario) return tl::unexpected(scenario.error());

@@ -8,11 +8,12 @@
 
 #include <tl/expected.hpp>
 
+#include "teaching/catalog.h"
 #include "teaching/exercise/unpack.h"
 
 namespace orrery::exercise {
 
-inline constexpr const char* kFrozenFile = "frozen.txt";
+using teaching::kFrozenFile;
 
 // The digest of a challenge covers all of its file except the prose and the best price.
 struct Revision {

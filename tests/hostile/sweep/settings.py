@@ -97,7 +97,7 @@ def draw_settings(random, schema, density, given):
     shortens = random.random() < 0.6
     for name, declared in schema.get("properties", {}).items():
         setting = unwrapped(declared)
-        if name in STRUCTURE or setting.get("description", "").startswith(("Alias of", "Accepted without effect")):
+        if name in STRUCTURE or setting.get("description", "").startswith(("Alias of", "Not modelled")):
             continue
         if "properties" in setting:
             is_optional = "anyOf" in declared

@@ -1,0 +1,22 @@
+// Settings that an earlier version accepted. A new scenario gets an error for them, and a stored one a warning, so that
+// run files, results and frozen exercises always open. scenario/stored_text.h marks a stored scenario.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "scenario/language/fields.h"
+
+namespace orrery {
+
+inline constexpr std::string_view kStoredNote = "this is accepted only in a scenario that an earlier version stored";
+
+// An error, or a warning with kStoredNote. After a warning, the caller goes on with the value as it is given.
+void refuse_unless_stored(LoadContext& load, Place place, std::string text, std::string note = {});
+
+// Refuses the path of a variant or an override if it names a removed setting, and returns whether it does.
+bool refuse_removed_path(LoadContext& load, const YamlNode& root, std::string_view path, Place place);
+// Refuses and erases the removed settings of all groups, and their knobs.
+void erase_removed_settings(LoadContext& load, YamlNode& root);
+
+}  // namespace orrery
