@@ -32,7 +32,7 @@ system:
       db: { timeout: 750ms }
     deployment:
       provision_time: 5s
-      autoscale: { min: 2, max: 8, workers: 40% }
+      autoscale: { min: 2, max: 8, workers: 20% }
   db:
     kind: database
     workers: 2

@@ -5,14 +5,14 @@ terms: [autoscaling, headroom]
 story: >
   With autoscaling, Kubernetes compares the CPU use with a target every 15 s, and adds instances in proportion. A
   service (shop) has two instances with one core each, and a target of 70%. At 20 s, its client (user) begins to send
-  three times as many requests. A full core shows only 100%, however large the overload is, so the autoscaler grows in
-  small steps. Each new instance then needs 20 s to start. A target of 30% keeps spare capacity, or headroom, which
-  carries the surge until help arrives.
+  three times as many requests. The measurements are 15 s old, and a full core shows only 100%, however large the
+  overload is. So the autoscaler grows late and in small steps. Each new instance then needs 20 s to start. A target of
+  30% keeps spare capacity, or headroom, which carries the surge until help arrives.
 result: >
   With a target of 70%, {late: success_rate of user} of the requests succeed; with headroom,
   {headroom: success_rate of user} do. Headroom raises the cost from {late: instance_seconds of shop} to
   {headroom: instance_seconds of shop} instance-seconds.
-run_for: 120s
+run_for: 150s
 network: { preset: lan }
 
 system:
@@ -50,8 +50,8 @@ knobs:
 
 expect:
   - { metric: success_rate, of: user, during: 25s..50s, at_most: 75%, variant: late }
-  - { metric: success_rate, of: user, during: 110s..120s, at_least: 97%, variant: late }
+  - { metric: success_rate, of: user, during: 140s..150s, at_least: 97%, variant: late }
   - { metric: success_rate, of: user, at_least: 99.5%, variant: headroom }
-  - { metric: instance_seconds, of: shop, at_most: 520, variant: late }
-  - { metric: instance_seconds, of: shop, at_least: 650, variant: headroom }
+  - { metric: instance_seconds, of: shop, at_most: 600, variant: late }
+  - { metric: instance_seconds, of: shop, at_least: 750, variant: headroom }
 accept: [failed requests at user]

@@ -104,7 +104,7 @@ steps:
       explanation: >-
         Even {decision.a} × 100% ÷ {setting system.shop.deployment.autoscale.cpu} rounds up to only {decision.b}. A full CPU hides
         how large the overload is, so the autoscaler needs several rounds.
-    notes: The autoscaler uses the mean since its last look.
+    notes: The autoscaler uses a mean over 15 s, which is already 15 s old when it arrives.
 
   - title: Help takes time
     view: [stage, instances]
@@ -313,12 +313,12 @@ steps:
   - title: Shrink without an error
     run: { scenario: systems/waves.yaml }
     view: stage
-    say: Serve every request of both waves and of the quiet times, for at most 260 instance-seconds.
+    say: Serve every request of both waves and of the quiet times, for at most 270 instance-seconds.
     figures:
       Requests served: "{success_rate of user}"
       Cost in instance-seconds: "{instance_seconds of shop}"
     try:
-      goal: ["{success_rate of user} == 100%", "{instance_seconds of shop} <= 260"]
+      goal: ["{success_rate of user} == 100%", "{instance_seconds of shop} <= 270"]
       knobs:
         - { path: system.shop.deployment.autoscale.scale_down.stabilization, label: Stabilisation window, values: [0s, 20s, 5min] }
         - { path: system.shop.deployment.pre_stop, label: Delay of the shutdown, values: [0s, 4s] }

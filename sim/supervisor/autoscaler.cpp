@@ -9,13 +9,14 @@ namespace orrery::supervisor {
 
 using deployment::ScalingTarget;
 
-// As in Kubernetes, the initial number of instances counts as the first recommendation.
+// Kubernetes first looks at an autoscaler after one period, and then counts the number of instances as a
+// recommendation.
 Autoscaler::Autoscaler(Supervisor& supervisor, Deployment& deployment, ReplicaController& controller)
     : world_(supervisor.world()),
       deployment_(deployment),
       controller_(controller),
       settings_(deployment::read_autoscale_settings(deployment.group().values)),
-      decider_(settings_, {.recommendations = {{Instant::start(), controller.replicas()}}}) {
+      decider_(settings_, {.recommendations = {{Instant::at(settings_.period), controller.replicas()}}}) {
   for (const ScalingTarget& target : settings_.targets)
     for (const GroupSpec* group : deployment::measured_groups(deployment.group(), target.metric))
       meters_.try_emplace(group->name, world_, *supervisor.find(group->name));
@@ -29,6 +30,11 @@ Autoscaler::Readings Autoscaler::read() {
   return readings;
 }
 
+std::optional<std::int64_t> Autoscaler::read_lag() const {
+  const auto target = std::ranges::find(settings_.targets, ScalingTarget::Metric::lag, &ScalingTarget::metric);
+  return target == settings_.targets.end() ? std::nullopt : meters_.at(deployment_.group().name).lag(target->value);
+}
+
 void Autoscaler::schedule_window(Instant end) {
   if (end + settings_.metric_age >= world_.end()) return;
   world_.schedule(end - std::min(settings_.metric_window, end.since_start()), [this, end] {
@@ -39,9 +45,7 @@ void Autoscaler::schedule_window(Instant end) {
 
 void Autoscaler::close_window(Measurement measurement) {
   measurement.last = read();
-  for (const ScalingTarget& target : settings_.targets)
-    if (target.metric == ScalingTarget::Metric::lag)
-      measurement.lag = meters_.at(deployment_.group().name).lag(target.value);
+  measurement.lag = read_lag();
   world_.schedule(world_.now() + settings_.metric_age, [this, aged = std::move(measurement)] { decide(aged); });
 }
 
@@ -65,9 +69,9 @@ std::optional<int> Autoscaler::propose(const ScalingTarget& target, const Measur
   const ReplicaCalculator calculator(target, settings_.tolerance);
   const std::span<const Instance> instances = deployment_.instances();
   if (target.metric == ScalingTarget::Metric::lag) {
-    if (!measurement.lag) return std::nullopt;
-    return calculator.for_total(static_cast<int>(std::ranges::count_if(instances, &Instance::is_active)),
-                                *measurement.lag);
+    const std::optional<std::int64_t> lag = settings_.is_lag_current ? read_lag() : measurement.lag;
+    if (!lag) return std::nullopt;
+    return calculator.for_total(static_cast<int>(std::ranges::count_if(instances, &Instance::is_active)), *lag);
   }
   std::vector<InstanceUsage> usages;
   for (std::size_t position = 0; position < instances.size(); ++position)

@@ -30,6 +30,7 @@ class Autoscaler {
   };
 
   Readings read();
+  std::optional<std::int64_t> read_lag() const;
   void schedule_window(Instant end);
   void close_window(Measurement measurement);
   void decide(const Measurement& measurement);

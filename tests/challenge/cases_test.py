@@ -38,7 +38,7 @@ class Cases(ProgramTest):
     def test_a_failed_stage_says_when_and_why_but_not_the_cure(self):
         text = (HERE / "failing/election-night.no-delayed-shutdown.yaml").read_text()
         stage = self.failed_stage("election-night", text, "waves")
-        self.assertRegex(stage["why"], r"from 90 s to 91\.5 s\. .* were being removed\.$")
+        self.assertRegex(stage["why"], r"from 95 s to 96\.5 s\. .* were being removed\.$")
         self.assertNotRegex(stage["reason"], r"(?i)pre.?stop|delayed shutdown")
 
     @suite.slow

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import suite
 from harness import RELEASED, RELEASES, ROOT
-from upgrade_steps import UpgradeTest
+from upgrade_steps import UpgradeTest, use_current_metrics
 
 SOLUTIONS = {"sharded-store": "course_project/solution"}
 
@@ -85,6 +85,7 @@ class ReleasedFiles(UpgradeTest):
                         self.check_scenario(release, name, file)
 
     def check_scenario(self, release: str, name: str, file: Path) -> None:
+        use_current_metrics(file)
         if (release, name) in EXIT_CODES:
             report = self.json("run", file, codes=(EXIT_CODES[release, name],))
         else:
@@ -98,6 +99,8 @@ class ReleasedFiles(UpgradeTest):
             is_due = file.stem == "leader-election" or self.needs_run(release, files)
             if is_due and self.is_first_copy(release, files):
                 with self.subTest(release=release, file=file.name):
+                    for system in folder.glob("systems/waves.yaml"):
+                        use_current_metrics(system)
                     self.assertIn(": valid", self.orrery("validate", file).stdout)
 
     def check_exercises(self, release, folder):

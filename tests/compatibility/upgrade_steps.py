@@ -27,6 +27,11 @@ def upgraded(text: str, report: dict[str, Any]) -> str:
     return "\n".join([*lines, report.get("accept_line", ""), ""])
 
 
+def use_current_metrics(file: Path) -> None:
+    """Gives each autoscaler the age of metrics that it had by default up to 0.5.0."""
+    file.write_text(re.sub(r"autoscale: \{ (?!metric_age)", "autoscale: { metric_age: 0s, ", file.read_text()))
+
+
 class UpgradeTest(ProgramTest):
     def check_passes_after_upgrade(self, file: Path) -> dict[str, Any]:
         """Returns the JSON of the file as it was released. The steps must not change what happens in a run."""

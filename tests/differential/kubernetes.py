@@ -99,6 +99,8 @@ def product_file(case: dict) -> str:
 
 def scenario(case: dict) -> str:
     system = {"web": {"kind": "service", "workers": 64, "service_time": "5ms", "deployment": case["deployment"]}}
+    if case["subject"] == "autoscaler":  # the stand-in for the metrics API measures when it is asked
+        system["web"]["deployment"] = case["deployment"] | {"autoscale": {"metric_age": "0s"}}
     if millicores := case.get("sidecar_millicores"):
         system["proxy"] = {"kind": "service", "beside": "web", "workers": 64, "service_time": "0.5ms",
                            "calls": {"web": {"balance": "own", "timeout": "1s"}},

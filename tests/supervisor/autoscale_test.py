@@ -99,13 +99,25 @@ class AutoscaleTest(ProgramTest):
                                 ({"cpu": "110%", "workers": "17%"}, 5), ({"memory": "30%", "max": 3}, 3)):
             with self.subTest(autoscale):
                 system = shop(autoscale, resources=resources, memory={"base": "50Mi"})
-                self.assertEqual(self.measure(system, "instances of app during 46s..50s"), [size])
+                self.assertEqual(self.measure(system, "instances of app during 76s..80s", run_for="80s"), [size])
 
     def test_without_a_target_or_request_it_follows_the_workers(self) -> None:
-        self.measure(shop({"max": 2}), faults=[{"at": "15s", "overload": "user", "factor": 4}], run_for="80s")
-        self.assertEqual(self.events("scaled_%"), [(30, 2)])
+        self.measure(shop({"max": 2}), faults=[{"at": "15s", "overload": "user", "factor": 4}], run_for="110s")
+        self.assertEqual(self.events("scaled_%"), [(45, 2)])
         self.assertEqual([wanted for _, wanted in self.events("scaling_capped")], [3])
         self.assert_same_in_a_batch()
+
+    def test_by_default_a_decision_uses_the_metrics_of_one_period_earlier(self) -> None:
+        surge = [{"at": "30s", "overload": "user", "factor": 4}]
+        for autoscale, time in ({}, 60), ({"metric_age": "0s"}, 45), ({"period": "5s"}, 40), ({"period": "50s"}, 100):
+            self.measure(shop({"max": 2, **autoscale}), faults=surge, run_for="105s")
+            self.assertEqual(self.events("scaled_%"), [(time, 2)], autoscale)
+
+    def test_the_initial_size_is_a_recommendation_from_the_first_period_on(self) -> None:
+        system = shop({"workers": "90%", "scale_down": {"stabilization": "45s"}})
+        system["app"]["count"] = 4
+        self.measure(system, run_for="70s")
+        self.assertEqual(self.events("scaled_%"), [(60, 1)])
 
     def test_a_group_below_its_minimum_grows_at_once(self) -> None:
         self.assertEqual(self.measure(shop({"min": 3}, provision_time="9s"), "instance_seconds"), [150])
@@ -188,7 +200,7 @@ class AutoscaleTest(ProgramTest):
             self.scenario(shop(autoscale))
             self.assertRegex(self.orrery("validate", "q.yaml", codes=(2,)).stderr, rf"q.yaml:1:\d+.*{text}")
         self.scenario(shop({"max": 10}), run_for="10s")
-        self.assertIn("first decision at 15.0 s", self.orrery("validate", "q.yaml").stderr)
+        self.assertIn("first decision at 30.0 s", self.orrery("validate", "q.yaml").stderr)
 
 
 if __name__ == "__main__":

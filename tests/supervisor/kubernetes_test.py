@@ -2,6 +2,7 @@
 
 tests/measured compares the same rules with a running Kubernetes.
 """
+import json
 import unittest
 from typing import Any
 
@@ -22,6 +23,23 @@ class KubeletDelay(SupervisedRuns):
         runs = [self.json("run", self.scenario({"web": web}, fault(1, "kill")))["runs"][0]["fingerprint"]
                 for web in ({"kind": "service", "deployment": {}}, real(), service())]
         self.assertEqual([run == runs[0] for run in runs], [True, True, False])
+
+    def test_a_challenge_has_the_same_delay(self) -> None:
+        """The restart takes 0.3 s, which meets the goal only if the supervisor notices the exit at once."""
+        goal = {"label": "Served", "metric": "success_rate", "of": "user", "at_least": "97%"}
+        stage = {"id": "kill", "title": "A kill", "points": 100, "seeds": "1..5", "faults": [fault(5, "kill")]}
+        part = {"id": "fast", "name": "Fast", "help": "Faster", "price": 1, "at": ["web"],
+                "set": {"system.web.deployment.start_time": "100ms"}}
+        for delay, code in ({}, 1), ({"sync_period": "0s"}, 0):
+            web = {"kind": "service", "deployment": {"start_time": "300ms", "endpoint_delay": "0s", **delay}}
+            start = {"run_for": "20s", "system": {"user": USER, "web": web}}
+            self.write("challenge.yaml", json.dumps({
+                "orrery-challenge": 1, "title": "Restart", "minutes": 5, "brief": "Serve.", "start": start, "budget": 1,
+                "best_price": 1, "parts": [part], "goals": [goal], "stages": [stage], "hints": ["Start faster."],
+                "explanation": "A fast start helps."}))
+            self.write("design.yaml", json.dumps({"orrery": 1, "title": "Restart", **start}))
+            self.orrery("grade", "challenge.yaml", "design.yaml", "--jobs=1", "--no-shrink", f"--out={code}",
+                        codes=(code,))
 
     def test_a_new_process_is_probed_at_two_listings_and_then_in_each_period(self) -> None:
         noticed = self.time_until_ready()
@@ -115,7 +133,7 @@ class MetricsOfPods(SupervisedRuns):
             "proxy": {"kind": "service", "beside": "web", "service_time": "0.05ms",
                       "calls": {"web": {"balance": "own", "timeout": "1s"}},
                       "deployment": requests if sidecar is None else sidecar},
-            "web": service(autoscale={"min": 2, "period": "2s", **autoscale}, **requests) | {
+            "web": service(autoscale={"min": 2, "period": "2s", "metric_age": "0s", **autoscale}, **requests) | {
                 "count": 2, "service_time": "5ms"}}, seconds=5)
 
     def size(self, file: str) -> float:

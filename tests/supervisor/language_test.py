@@ -20,7 +20,7 @@ DECLARED = """{ kind: service, count: 2, service_time: 200ms, deployment: {
     resources: { requests: { cpu: 250m, memory: 128MB }, limits: { cpu: 0.9, memory: 1024Mi } },
     liveness_probe: { type: tcp, initial_delay: 2s, period: 4s }, memory: { base: 100Mi },
     readiness_probe: { period: 1s, timeout: 2s, success_threshold: 2, failure_threshold: 1 },
-    autoscale: { min: 2, max: 8, cpu: 70%, scale_down: { stabilization: 20s },
+    autoscale: { min: 2, max: 8, cpu: 70%, metric_age: 0s, scale_down: { stabilization: 20s },
       scale_up: { select: min, instances: 1, instances_period: 10s, percent: 200%, percent_period: 1min } } } }
 """
 SAME_OVERRIDES = [

@@ -10,7 +10,7 @@ from harness import ProgramTest
 DATA = Path(__file__).resolve().parent / "data"
 HEAD = """orrery: 1
 title: A manifest
-run_for: 25s
+run_for: 35s
 system:
   user: { kind: client, arrivals: constant rate=100/s, calls: { web: { timeout: 1s } } }
   web:
@@ -96,10 +96,10 @@ class Manifest(ProgramTest):
         self.assertEqual(self.instances(self.file(f"maxReplicas: 20, {CPU}")), 4)
 
     def test_both_policies_of_one_type_limit_the_scaling(self):
-        """Decisions are made at 15 s, 30 s and 45 s. The first policy alone allows 1, 3, 5, 7, and the second 1, 4."""
+        """Decisions are made at 30 s, 45 s and 60 s. The first policy alone allows 1, 3, 5, 7, and the second 1, 4."""
         policies = "[{ type: Pods, value: 2, periodSeconds: 15 }, { type: Pods, value: 3, periodSeconds: 60 }]"
         file = self.file(f"maxReplicas: 20, {CPU}, behavior: {{ scaleUp: {{ policies: {policies} }} }}")
-        for select, run_for, instances in ("min", 20, 3), ("min", 50, 4), ("max", 20, 4), ("max", 50, 8):
+        for select, run_for, instances in ("min", 35, 3), ("min", 65, 4), ("max", 35, 4), ("max", 65, 8):
             options = ("--set", f"run_for={run_for}s",
                        "--set", f"system.web.deployment.autoscale.scale_up.select={select}")
             self.assertEqual(self.instances(file, *options), instances, (select, run_for))

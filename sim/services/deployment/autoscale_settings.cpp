@@ -1,5 +1,6 @@
 #include "services/deployment/autoscale_settings.h"
 
+#include <algorithm>
 #include <cmath>
 #include <optional>
 
@@ -40,6 +41,13 @@ std::vector<ScalingTarget> read_scaling_targets(const ParameterValues& values) {
   if (values.has("deployment.autoscale.lag")) targets.push_back({lag, values.integer("deployment.autoscale.lag")});
   if (targets.empty()) add(resource_spec(values).cpu_request > 0 ? cpu : workers, kDefaultShare);
   return targets;
+}
+
+// metrics-server asks the kubelets every 15 s, and they sample about as often. Each of the two adds half of that time
+// on average. KEDA asks the broker when the autoscaler decides.
+Duration usual_metric_age(const std::vector<ScalingTarget>& targets, Duration period) {
+  const bool has_only_lag = targets.size() == 1 && targets.front().metric == ScalingTarget::Metric::lag;
+  return has_only_lag ? Duration() : std::min(period, Duration::seconds(15));
 }
 
 // Nothing if the text is not like "10 per 1min, 200% per 5min", with the ranges of the other limits.
@@ -141,8 +149,8 @@ std::span<const Parameter> autoscale_settings() {
       {"deployment.autoscale.period", ParameterType::duration, "15s", "100ms..24h", "Time between two decisions"},
       {"deployment.autoscale.metric_window", ParameterType::duration, "none", "10ms..1h",
        "Time over which CPU use and busy workers are averaged. If unset, it equals `period`"},
-      {"deployment.autoscale.metric_age", ParameterType::duration, "0s", "0s..1h",
-       "Time from a measurement to the decision that uses it"},
+      {"deployment.autoscale.metric_age", ParameterType::duration, "none", "0s..1h",
+       "Time from a measurement to the decision that uses it. Without it, 15s or a shorter `period`, and 0s for `lag`"},
       {"deployment.autoscale.tolerance", ParameterType::percent, "10%", "",
        "Deviation from the target that causes no change"},
       {"deployment.autoscale.scale_up", ParameterType::section, "none", "",
@@ -181,16 +189,21 @@ std::span<const Parameter> autoscale_settings() {
 
 AutoscaleSettings read_autoscale_settings(const ParameterValues& values) {
   const bool has_window = values.has("deployment.autoscale.metric_window");
-  return {.min = static_cast<int>(values.integer("deployment.autoscale.min")),
-          .max = static_cast<int>(values.integer("deployment.autoscale.max")),
-          .targets = read_scaling_targets(values),
-          .tolerance = values.number("deployment.autoscale.tolerance"),
-          .period = values.duration("deployment.autoscale.period"),
-          .metric_window = values.duration(autoscale_path(has_window ? "metric_window" : "period")),
-          .metric_age = values.duration("deployment.autoscale.metric_age"),
-          .up = read_scaling_rules(values, "scale_up"),
-          .down = read_scaling_rules(values, "scale_down"),
-          .has_behavior = values.has("deployment.autoscale.scale_up") || values.has("deployment.autoscale.scale_down")};
+  const bool has_age = values.has("deployment.autoscale.metric_age");
+  const std::vector<ScalingTarget> targets = read_scaling_targets(values);
+  const Duration period = values.duration("deployment.autoscale.period");
+  return {
+      .min = static_cast<int>(values.integer("deployment.autoscale.min")),
+      .max = static_cast<int>(values.integer("deployment.autoscale.max")),
+      .targets = targets,
+      .tolerance = values.number("deployment.autoscale.tolerance"),
+      .period = period,
+      .metric_window = values.duration(autoscale_path(has_window ? "metric_window" : "period")),
+      .metric_age = has_age ? values.duration("deployment.autoscale.metric_age") : usual_metric_age(targets, period),
+      .is_lag_current = !has_age,
+      .up = read_scaling_rules(values, "scale_up"),
+      .down = read_scaling_rules(values, "scale_down"),
+      .has_behavior = values.has("deployment.autoscale.scale_up") || values.has("deployment.autoscale.scale_down")};
 }
 
 // A group that shares the application's process is part of the application's figures.

@@ -42,6 +42,7 @@ struct AutoscaleSettings {
   std::vector<ScalingTarget> targets = {};  // at least one
   double tolerance = 0;
   Duration period = {}, metric_window = {}, metric_age = {};
+  bool is_lag_current = false;  // it is read at the decision, whatever metric_age says
   ScalingRules up = {}, down = {};
   // Without Kubernetes' `behavior`, only down.stabilization and growth_factor limit a change.
   bool has_behavior = false;

@@ -100,10 +100,10 @@ bool could_grow(const GroupSpec& group) {
          std::ranges::none_of(system_of(group.values).groups(), fixes_size);
 }
 
-// The first decision comes after 15 s, and the start takes 10 s. A supervisor would also change a rolling restart.
+// The first decision comes after 30 s, and the start takes 10 s. A supervisor would also change a rolling restart.
 bool suits_new_autoscaler(const YamlNode& root) {
   const auto restarts = [](const YamlNode* fault) { return fault->find(kRollingRestartVerb.text()) != nullptr; };
-  return read_duration(text_at(root, "run_for")).value_or(Duration()) > Duration::seconds(25) &&
+  return read_duration(text_at(root, "run_for")).value_or(Duration()) > Duration::seconds(40) &&
          std::ranges::none_of(items_at(root, "faults"), restarts);
 }
 
@@ -219,7 +219,7 @@ std::vector<Move> resource_moves() {
            .type = Move::Type::capacity,
            .place = Move::Place::group,
            .signs = {overloaded, behind},
-           .needs = "a group of interchangeable instances without one, and a run of over 25 s",
+           .needs = "a group of interchangeable instances without one, and a run of over 40 s",
            .drawback = "new instances come late, and pass more load on",
            .lesson = "deployment/late-autoscaler",
            .changes = autoscale_changes},

@@ -54,22 +54,6 @@ void pin_to_first_instance(YamlNode& fault, const YamlNode& start, const YamlNod
         group += "-1";
 }
 
-// The goals of released challenges were set for a supervisor that acts at once, and their designs must keep their
-// points. So the supervisor has a delay only where the challenge gives it one.
-void default_to_immediate_supervisors(YamlNode& tree) {
-  Reporter unread;
-  const YamlNode expanded = expanded_tree(tree, unread), immediate = text_node("0s");
-  const YamlNode* system = child(expanded, "system");
-  if (system == nullptr) return;
-  for (const YamlEntry& group : system->entries) {
-    const YamlNode* section = child(group.value, "deployment");
-    if (section == nullptr || !section->is_map() || child(*section, "sync_period") != nullptr) continue;
-    if (read_boolean(text_at(*section, "same_process")).value_or(false)) continue;
-    if (const auto setting = find_setting(tree, fmt::format("system.{}.deployment.sync_period", group.key), &immediate))
-      apply_setting(tree, *setting, immediate);
-  }
-}
-
 // The groups, or else the invariants, that can be the subject of such a harm.
 std::vector<std::string> harm_subjects(const YamlNode& tree, SevereHarm harm) {
   const auto scenario = load_tree(tree);
@@ -118,7 +102,6 @@ YamlNode stage_tree(const Challenge& challenge, const Stage& stage, const Design
       else
         reporter.error(change.key_place, setting.error().text, setting.error().note);
     }
-  default_to_immediate_supervisors(tree);
   put_accepted_harms(tree, stage);
   return tree;
 }

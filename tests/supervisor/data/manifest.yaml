@@ -37,6 +37,7 @@ system:
               lifecycle:
                 preStop:
                   exec: { command: [/bin/sh, -c, sleep 2] }
+      autoscale: { metric_age: 0s }
       minReplicas: 2
       maxReplicas: 8
       metrics:

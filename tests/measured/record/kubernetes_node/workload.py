@@ -12,7 +12,7 @@ FIRST_PORT = 8080
 DEPLOYMENT_KEYS = ("replicas", "strategy", "minReadySeconds", "progressDeadlineSeconds")
 POD_KEYS = ("terminationGracePeriodSeconds",)
 AUTOSCALER_KEYS = ("minReplicas", "maxReplicas", "metrics", "behavior")
-OWN_KEYS = ("start_time", "provision_time", "listen_queue")
+OWN_KEYS = ("start_time", "provision_time", "listen_queue", "autoscale")
 PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
 VERBS = ("rolling-update", "kill", "pause")
 
