@@ -39,7 +39,7 @@ Duration timeUntilReady(const ParameterValues& values) {
 }
 
 std::int64_t rolloutWaves(const Group& group) {
-  if (group.spares == 0) return group.count;
+  if (group.spares == 0 && deployment::strategy(group.values) != deployment::Strategy::recreate) return group.count;
   const deployment::RolloutBounds bounds = deployment::rollout_bounds(group.values, group.count);
   const int at_once = bounds.total_max - bounds.available_min;
   return (group.count + at_once - 1) / at_once;

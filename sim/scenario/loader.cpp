@@ -215,12 +215,12 @@ class Loader {
     resolve_aliases(load, root);
     apply_call_defaults(load, root);
     std::vector<Caveat> caveats = apply_presets(load, root);
+    derive_settings(root);
+    Scenario scenario = read_scenario(load, root, variant != nullptr ? variant->variant.id : "");
+    // The new version of a rollout is read with the faults, and can be a manifest too.
     const LeftOut left_out = check_left_out(load, root);
     std::ranges::copy(left_out.caveats, std::back_inserter(caveats));
     std::ranges::copy(left_out.names, std::back_inserter(left_out_));
-    derive_settings(root);
-    Scenario scenario = read_scenario(load, root, variant != nullptr ? variant->variant.id : "");
-    std::ranges::move(manifest_caveats(load, root), std::back_inserter(caveats));
     scenario.caveats = std::move(caveats);
     conditional_.insert(conditional_.end(), load.conditional.begin(), load.conditional.end());
     return scenario;

@@ -7,6 +7,7 @@
 #include "kit/node_kind.h"
 #include "services/deployment/deployment_events.h"
 #include "services/deployment/resource_settings.h"
+#include "services/deployment/rollout_settings.h"
 #include "services/protocol/stretched.h"
 #include "services/server/probes.h"
 #include "supervisor/pod.h"
@@ -23,8 +24,10 @@ constexpr Duration kEvictionDelay = Duration::milliseconds(300'000);  // a pod's
 constexpr std::int64_t kSyncsPerRetry = 10;  // the kubelet's backOffPeriod, in periods of its listing
 
 // A pod that is not replaced in place takes its disk with it. Of the kinds in such pods, only readers keep data there.
-bool loses_disk_with_pod(const GroupSpec& group) {
-  return group.spares > 0 && group.kind->consumer && group.kind->uses.disk;
+bool loses_disk_with_pod(Deployment& member) {
+  const GroupSpec& group = member.group();
+  return group.spares > 0 && group.kind->consumer && group.kind->uses.disk &&
+         !deployment::is_stateful_set(member.leader().group().values);
 }
 
 }  // namespace
@@ -34,7 +37,7 @@ void Container::add_node(Deployment& deployment, NodeId node) {
   nodes_.push_back(node);
   deployments_.push_back(&deployment);
   world_.supervise(node, *this);
-  if (loses_disk_with_pod(deployment.group())) dynamic_cast<LogHolds&>(world_).expect(node, LogHolds::kDiskLoss);
+  if (loses_disk_with_pod(deployment)) dynamic_cast<LogHolds&>(world_).expect(node, LogHolds::kDiskLoss);
   if (node != nodes_.front()) world_.share_resources(node, nodes_.front());
   if (deployment.settings(node).is_supervised)
     world_.set_resources(node, deployment::resource_spec(deployment.values(node)));
@@ -93,7 +96,7 @@ void Container::vacate() {
   state_ = State::unstarted;
   is_ready_ = false;
   for (const NodeId node : nodes_)
-    if (loses_disk_with_pod(deployment_of(node).group())) world_.condemn_disk(node);
+    if (loses_disk_with_pod(deployment_of(node))) world_.condemn_disk(node);
   set_phase(Phase::vacant);
 }
 

@@ -23,6 +23,7 @@ ReplicaController::ReplicaController(WorldControl& world, Deployment& deployment
     : world_(world),
       deployment_(deployment),
       settings_(deployment.group().values),
+      strategy_(deployment::strategy(settings_)),
       min_ready_(deployment::min_ready(settings_)),
       zones_(std::move(zones)),
       replicas_(static_cast<int>(deployment.group().count())),
@@ -54,12 +55,51 @@ void ReplicaController::set_revision(int revision, std::function<void()> on_end)
 void ReplicaController::on_instance_changed(const Instance& instance) {
   if (instance.is_ready() && !is_available(instance))
     world_.schedule(instance.readiness_changed + min_ready_, [this] { reconcile(); });
-  if (is_rolling_ || !instance.is_active()) reconcile();
+  // A StatefulSet also waits for its instances while it scales.
+  if (is_rolling_ || !instance.is_active() || deployment::is_stateful_set(settings_)) reconcile();
 }
 
 void ReplicaController::reconcile() {
-  deployment_.group().spares > 0 ? replace_with_surge() : replace_in_place();
+  if (deployment::is_stateful_set(settings_))
+    keep_stateful_set();
+  else if (strategy_ != deployment::Strategy::recreate || end_old_instances())
+    deployment_.group().spares > 0 ? replace_with_surge() : replace_in_place();
   if (is_rolling_) track_progress();
+}
+
+// Returns whether all have ended. One on a failed machine has not. After rolloutRecreate in Kubernetes.
+bool ReplicaController::end_old_instances() {
+  bool have_ended = true;
+  for (const Instance& instance : deployment_.instances()) {
+    if (instance.phase == Phase::vacant || instance.revision == revision()) continue;
+    have_ended = false;
+    if (instance.is_active()) deployment_.remove(instance.node);
+  }
+  for (std::size_t i = 0; i < plan_.sets.size(); ++i)
+    if (i != plan_.current) plan_.sets[i].resize(0);
+  return have_ended;
+}
+
+// The instances are those at the first nodes. Scaling comes before a rollout, and unless the set is parallel, each step
+// waits until they are all available. So one that never becomes ready also blocks a rollback. After updateStatefulSet
+// in Kubernetes.
+void ReplicaController::keep_stateful_set() {
+  const bool is_ordered = strategy_ == deployment::Strategy::stateful_set;
+  const std::span<const Instance> wanted = deployment_.instances().first(static_cast<std::size_t>(replicas_)),
+                                  extra = deployment_.instances().subspan(wanted.size());
+  for (const Instance& instance : wanted) {
+    if (instance.phase == Phase::vacant && !deployment_.is_held(instance.node))
+      deployment_.create(instance.node, revision());
+    if (is_ordered && !is_available(instance)) return;
+  }
+  for (auto instance = extra.rbegin(); instance != extra.rend(); ++instance) {
+    if (instance->is_active()) deployment_.remove(instance->node);
+    if (is_ordered && instance->phase != Phase::vacant) return;
+  }
+  for (auto instance = wanted.rbegin(); instance != wanted.rend(); ++instance) {
+    if (instance->is_active() && instance->revision != revision()) return deployment_.remove(instance->node);
+    if (!is_available(*instance)) return;
+  }
 }
 
 // The last instance goes first. An old one that is unavailable goes even earlier, so that a rollback is not blocked by

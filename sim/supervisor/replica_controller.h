@@ -1,5 +1,5 @@
-// Creates and removes a group's instances until it has the wanted number of the wanted revision. A group with spare
-// nodes behaves like a Kubernetes Deployment, and any other like a StatefulSet.
+// Creates and removes a group's instances until it has the wanted number of the wanted revision, as a Kubernetes
+// Deployment or StatefulSet does. A group without spare nodes cannot surge, so it is replaced in place.
 //
 // Unlike in Kubernetes, the controller reacts at once, and a rollout is complete only when the old processes have
 // ended.
@@ -40,6 +40,8 @@ class ReplicaController final : public InstanceListener {
   };
 
   void reconcile();
+  bool end_old_instances();
+  void keep_stateful_set();
   void replace_in_place();
   void replace_with_surge();
   void remove_excess(int revision, int size);
@@ -53,6 +55,7 @@ class ReplicaController final : public InstanceListener {
   WorldControl& world_;
   Deployment& deployment_;
   const ParameterValues& settings_;
+  const deployment::Strategy strategy_;
   const Duration min_ready_;
   const std::vector<std::string> zones_;
   int replicas_;

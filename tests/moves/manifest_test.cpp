@@ -1,4 +1,5 @@
 // Changes of a group that is written as a Kubernetes manifest, as a remedy and as a form makes them.
+#include <algorithm>
 #include <map>
 #include <random>
 
@@ -88,7 +89,10 @@ TEST_CASE("a random change of a manifest runs like the override, and keeps the o
         const auto loaded = load_scenario_text(file);
         REQUIRE((loaded ? "" : loaded.error().str()) == "");
         REQUIRE(loaded_deployments(*loaded) == loaded_deployments(*wanted));
-        if (!removes) REQUIRE(changed_scalars(before, file.text).size() <= 1);
+        // A policy that Kubernetes cannot express leaves its list.
+        const std::vector<std::string> changed = changed_scalars(before, file.text);
+        const auto is_outside_policies = [](const std::string& key) { return key.find("/policies/") == key.npos; };
+        if (!removes) REQUIRE(std::ranges::count_if(changed, is_outside_policies) <= 1);
       }
       ++changes;
     }
@@ -101,7 +105,8 @@ TEST_CASE("a change of a manifest has the spelling of Kubernetes") {
   };
   const auto has = [](const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; };
   CHECK(has(changed("readiness_probe.period", "1min"), "periodSeconds: 60\n"));
-  CHECK(has(changed("readiness_probe.period", "500ms"), "periodSeconds: 500ms\n"));
+  CHECK(has(changed("readiness_probe.period", "500ms"), "period: 500ms"));
+  CHECK_FALSE(has(changed("readiness_probe.period", "500ms"), "periodSeconds"));
   CHECK(has(changed("grace", "40s"), "\n          terminationGracePeriodSeconds: 40\n"));
   CHECK(has(changed("readiness_probe", "{ timeout: 2s }"),
             "httpGet: { path: /ready, port: 8080 }\n                timeoutSeconds: 2\n"));

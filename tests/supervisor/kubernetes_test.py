@@ -124,6 +124,47 @@ class TerminatingPods(SupervisedRuns):
         self.assertEqual(self.successes(7), 1)
 
 
+class Strategies(SupervisedRuns):
+    def roll(self, strategy: str, *faults: Settings, kind: Settings | None = None, **deployment: Any) -> None:
+        web = service(start_time="2s", pre_stop="3s", readiness_probe=FAST, rolling_update={"strategy": strategy},
+                      **deployment)
+        user = USER | ({"mix": {"get": "100%"}} if kind else {})
+        self.simulate({"user": user, "web": web | {"count": 3, **(kind or {})}}, *faults, seconds=40)
+
+    def created(self) -> list[tuple[str, float]]:
+        return list(self.sql("run.orrery", "SELECT node, round(seconds) FROM log WHERE name = 'instance_created'"))
+
+    def test_recreate_ends_all_old_instances_before_it_creates_one(self) -> None:
+        for kind in {}, {"data": "key-value"}:
+            self.roll("recreate", fault(5, "rolling-update"), kind=kind)
+            self.assertEqual(self.times("instance_terminating", "web-%"), [5] * 3)
+            self.assertEqual([time for _, time in self.created()], [8] * 3)
+            self.assertEqual([self.successes(0, 7.9), self.successes(8.1, 10), self.successes(12)], [1, 0, 1])
+
+    def test_recreate_waits_for_an_instance_on_a_failed_machine(self) -> None:
+        self.roll("recreate", fault(4, "crash", "web-2", lasts=16), fault(5, "rolling-update"))
+        self.assertEqual([time for _, time in self.created()], [20] * 3)
+
+    def test_a_stateful_set_replaces_one_instance_at_a_time_from_the_last(self) -> None:
+        for strategy in "stateful-set", "parallel-stateful-set":
+            self.roll(strategy, fault(5, "rolling-update"))
+            self.assertEqual(self.created(), [("web-3", 8), ("web-2", 13), ("web-1", 18)])
+
+    def test_a_bad_version_blocks_the_rollback_of_an_ordered_stateful_set(self) -> None:
+        faults = fault(5, "rolling-update", set={"deployment.start_time": "1h"}), fault(15, "rollout-undo")
+        for strategy, replaced in ("stateful-set", 1), ("parallel-stateful-set", 2):
+            self.roll(strategy, *faults)
+            self.assertEqual([node for node, _ in self.created()], ["web-3"] * replaced)
+
+    def test_only_an_ordered_stateful_set_scales_one_instance_at_a_time(self) -> None:
+        for strategy, step in ("stateful-set", 1), ("parallel-stateful-set", 0):
+            self.roll(strategy, autoscale={"min": 5})
+            self.assertEqual(self.created(), [("web-4", 0), ("web-5", 2 * step)])
+            self.roll(strategy, autoscale={"max": 1})
+            self.assertEqual([self.times("instance_terminating", f"web-{n}") for n in (1, 2, 3)],
+                             [[], [3 * step], [0]])
+
+
 class MetricsOfPods(SupervisedRuns):
     def pod(self, autoscale: Settings, sidecar: Settings | None = None) -> str:
         """The application uses 95% of its request, and its sidecar nearly nothing."""

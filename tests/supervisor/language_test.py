@@ -82,14 +82,8 @@ class Language(ProgramTest):
                 self.assertEqual(len(changed), 1)
                 self.assertNotEqual(changed, unchanged)
 
-    def test_one_warning_lists_the_keys_without_effect(self) -> None:
-        for command in (["validate"], ["run", "--set", f"{SECTION}.grace=4s"]):
-            errors = self.orrery(*command, MANIFEST).stderr
-            self.assertEqual(errors.count("warning: deployment:"), 1, errors)
-            self.assertIn("no effect: 'name', 'image', 'port', 'path'", errors)
-
     def test_a_request_that_no_autoscaler_reads_gets_a_warning(self) -> None:
-        errors = self.orrery("validate", MANIFEST).stderr
+        errors = self.orrery("validate", self.write("declared.yaml", HEAD + DECLARED)).stderr
         self.assertIn("requests.memory' has no effect without 'deployment.autoscale.memory'", errors)
         self.assertNotIn("requests.cpu", errors)
 

@@ -1,5 +1,6 @@
 """A Deployment and its autoscaler can be pasted as kubectl prints them. tests/moves/manifest_test.cpp changes them."""
 import json
+import re
 from pathlib import Path
 
 import random_manifests
@@ -20,6 +21,23 @@ system:
 CPU = "resources: { requests: { cpu: 10m } }"
 METRIC = "{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 50 } } }"
 REFUSAL = "Kubernetes would refuse this manifest"
+
+
+def workload(kind: str = "Deployment", spec: str = "replicas: 3", container: str = "tty: false") -> str:
+    return (f"apiVersion: apps/v1, kind: {kind}, metadata: {{ name: web }}, spec: {{ {spec}, "
+            "selector: { matchLabels: { app: web } }, template: { metadata: { labels: { app: web } }, "
+            f"spec: {{ containers: [{{ name: web, image: web, {container} }}] }} }} }}")
+
+
+def autoscaler(target: str = "kind: Deployment, name: web", spec: str = "minReplicas: 6") -> str:
+    return ("{ apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: { name: any }, "
+            f"spec: {{ scaleTargetRef: {{ {target} }}, maxReplicas: 9, {spec} }} }}")
+
+
+def listed(first: str, *others: str) -> str:
+    return f"apiVersion: v1, kind: List, items: [{', '.join([f'{{ {first} }}', *others])}]"
+
+
 # The API server of Kubernetes 1.34.3 refuses these values.
 REFUSED = {
     "strategy: { rollingUpdate: { maxUnavailable: 150% } }": "must not exceed 100%",
@@ -29,7 +47,6 @@ REFUSED = {
     "readinessProbe: { timeoutSeconds: 0.2 }": "whole number",
     "readinessProbe: { failureThreshold: '2' }": "without quotes",
     "readinessProbe: { httpGet: { port: 70000 } }": "between 1 and 65535",
-    "readinessProbe: { httpGet: { prot: 80 } }": "did you mean 'port'",
     "readinessProbe: { terminationGracePeriodSeconds: 5 }": "must not have",
     "livenessProbe: { terminationGracePeriodSeconds: 0 }": "at least 1",
     "terminationGracePeriodSeconds: 10, lifecycle: { preStop: { sleep: { seconds: 20 } } }": "which is 10s",
@@ -37,40 +54,71 @@ REFUSED = {
     "behavior: { scaleUp: { policies: [{ type: Pods, value: 2 }] } }": "needs 'periodSeconds'",
     "behavior: { scaleUp: { policies: [{ type: Percent, value: 12.5, periodSeconds: 15 }] } }": "whole number",
     "containers: [{ name: web, replicas: 2 }]": "has this key in DeploymentSpec",
-    "template: { spec: { image: web } }": "has this key in Container",
+    "readinessProbe: { periodSeconds: 5s }": "or a unit",
+    "containers: [{ name: web }, { name: web }]": "two containers have this name",
+    "env: [{ name: PORT, value: 8080 }]": "needs quotes",
+    "ports: [{ name: http }]": "needs 'containerPort'",
+    "activeDeadlineSeconds: 60": "must not have",
+    "kind: Deployment, spec: {}": "needs 'apiVersion'",
+    workload().replace("labels: { app: web }", "labels: { app: shop }"): "do not match the selector",
+    workload(container="resources: { limits: { memory: 256MB } }"): "no unit 'MB'",
+    workload("StatefulSet", "strategy: { type: Recreate }"): "does not belong",
     "kind: Deployment, spec: { replicas: 2 }": "needs 'selector'",
 }
-SHORT_FORMS = ["readinessProbe: { periodSeconds: 5s, timeoutSeconds: 200ms }", "minReplicas: 1",
-               "resources: { limits: { memory: 256MB } }", "behavior: { scaleUp: { selectPolicy: max } }",
-               "rolling_update: { maxSurge: 1, minReadySeconds: 1 }", "spec: { replicas: 2, livenessProbe: {} }"]
+MISTAKES = {
+    "readinessProbe: { httpGet: { prot: 80 } }": "did you mean 'port'",
+    "template: { spec: { image: web } }": "has this key in Container",
+    "metadata: { lables: {} }": "did you mean 'labels'",
+    "behavior: { scaleUp: { selectPolicy: max } }": "expected 'Max'",
+    "metrics: [{ type: Resource, resource: { name: cpu, targetAverageUtilization: 50 } }]": "unknown key",
+    "kind: DaemonSet": "expected 'Deployment' or 'StatefulSet'",
+    workload().replace("apps/v1", "extensions/v1beta1"): "expected 'apps/v1'",
+    f"{workload()}, autoscale: {autoscaler('kind: Deployment, name: billing')}": "scales the Deployment 'billing'",
+}
+HARMLESS = ["rolling_update: { maxSurge: 1, minReadySeconds: 1 }", "spec: { replicas: 2, livenessProbe: {} }",
+            "resources: { limits: { cpu: 1 } }, paused: false, behavior: { scaleUp: { tolerance: 100m } }, "
+            "autoscale: { period: 1s }",
+            "affinity: { podAntiAffinity: {} }, nodeSelector: { disk: ssd }, tolerations: [{ key: gpu }]",
+            "readinessGates: [{ conditionType: target-health.elbv2.k8s.aws/web }]",
+            "template: { spec: { resources: { limits: { cpu: 1 } }, containers: [{ name: web }] } }",
+            workload(container="resources: { requests: { cpu: 1, memory: 1Gi } }, env: [{ name: A, value: '1' }]"),
+            workload("StatefulSet", "serviceName: web, updateStrategy: { rollingUpdate: { partition: 0 } }"),
+            listed(workload(), "{ kind: ConfigMap }", "{ kind: Service, spec: { sessionAffinity: None } }")]
 # A manifest, and the same with Orrery's names.
 SAME = [
     ("resources: {}, strategy: {}, lifecycle: {}, minReadySeconds: null, status: {}", "grace: 30s"),
     ("progressDeadlineSeconds: 2147483647", "rolling_update: { progress_deadline: 48h }"),
     ("memory: { base: 1288490189 }, resources: { limits: { cpu: '0', memory: 1288490188800m } }",
      "memory: { base: 1288490189 }, resources: { limits: { memory: 1288490189 } }"),
-    (CPU + ", metrics: [{ type: Resource, resource: { name: cpu, targetAverageUtilization: 3000 } }]",
-     CPU + ", autoscale: { cpu: 3000% }"),
     (CPU + ", metrics: []", CPU + ", autoscale: {}"),
 ]
-CAVEATS = {
-    "livenessProbe: { exec: { command: [check] } }": "the command of livenessProbe is not run",
-    "lifecycle: { postStart: { sleep: { seconds: 1 } } }": "the postStart hook is not run",
-    "lifecycle: { preStop: { httpGet: { port: 80 } } }": "the preStop hook is not run",
-    "lifecycle: { preStop: { exec: { command: [sh, -c, 'while busy; do sleep 1; done'] } } }": "hook is not run",
-    "lifecycle: { preStop: { exec: { command: [sh, -c, 'sleep 1 && quit'] } } }": "the preStop hook only sleeps",
-    "strategy: { type: Recreate }": "with Recreate",
-    "autoscale: { kind: HorizontalPodAutoscaler, spec: { maxReplicas: 2 } }": "without a CPU request",
-    "paused: true": "is paused",
-    "kind: StatefulSet": "is treated as a Deployment",
-    "readinessGates: [{ conditionType: healthy }]": "a readiness gate",
-    "containers: [{ name: proxy }, { name: web }]": "the container 'proxy' is left out",
-    "initContainers: [{ name: migrate }]": "the init container 'migrate' is not run",
-    "template: { spec: { resources: { limits: { cpu: 1 } }, containers: [{ name: web }] } }": "resources of the pod",
-    "behavior: { scaleUp: { tolerance: 50m } }": "the tolerance of one direction",
-    f"{CPU}, metrics: [{METRIC}, {{ type: Pods, pods: {{}} }}]": "ignores its metric 2",
-    f"{CPU}, metrics: [{METRIC}, {METRIC}]": "a second one for cpu",
-    "maxReplicas: 2, metadata: { annotations: { autoscaling.alpha.kubernetes.io/behavior: '{}' } }": "autoscaling/v2",
+# What is not modelled, and its name in `left_out`.
+GAPS = {
+    "livenessProbe: { exec: { command: [check] } }": "exec",
+    "lifecycle: { postStart: { sleep: { seconds: 1 } } }": "postStart",
+    "lifecycle: { preStop: { httpGet: { port: 80 } } }": "preStop",
+    "lifecycle: { preStop: { exec: { command: [sh, -c, 'while busy; do sleep 1; done'] } } }": "preStop",
+    "lifecycle: { preStop: { exec: { command: [sh, -c, 'sleep 1 && quit'] } } }": "preStop",
+    "paused: true": "paused",
+    "revisionHistoryLimit: 0": "revisionHistoryLimit",
+    "readinessGates: [{ conditionType: healthy }]": "readinessGates",
+    "readinessProbe: { tcpSocket: { host: db, port: 80 } }": "host",
+    "containers: [{ name: proxy }, { name: web }]": "proxy",
+    "initContainers: [{ name: migrate }]": "initContainers",
+    "schedulingGates: [{ name: quota }]": "schedulingGates",
+    "tolerations: [{ operator: Exists }]": "tolerations",
+    "nodeSelector: { topology.kubernetes.io/zone: a }": "nodeSelector",
+    "affinity: { podAffinity: {} }": "affinity",
+    f"template: {{ spec: {{ resources: {{ limits: {{ cpu: 1 }} }}, containers: [{{ {CPU} }}] }} }}": "resources",
+    "behavior: { scaleUp: { tolerance: 50m } }": "tolerance",
+    f"{CPU}, metrics: [{METRIC}, {{ type: External, external: {{}} }}]": "External",
+    f"{CPU}, metrics: [{METRIC}, {METRIC}]": "Resource",
+    "maxReplicas: 2, metadata: { annotations: { autoscaling.alpha.kubernetes.io/behavior: '{}' } }":
+        "autoscaling.alpha.kubernetes.io/behavior",
+    workload("StatefulSet", "updateStrategy: { type: OnDelete }"): "OnDelete",
+    workload("StatefulSet", "updateStrategy: { rollingUpdate: { partition: 2 } }"): "partition",
+    listed(workload(), "{ kind: ScaledObject }"): "ScaledObject",
+    listed(workload(), "{ kind: Service, spec: { sessionAffinity: ClientIP } }"): "Service",
 }
 
 
@@ -88,8 +136,8 @@ class Manifest(ProgramTest):
         printed, written = (self.run_of(DATA / f"manifest-{name}.yaml") for name in ("printed", "written"))
         self.assertEqual(printed["fingerprint"], written["fingerprint"])
         self.assertNotIn("unmodelled", printed)
-        for name in "printed", "list":
-            self.assertNotIn(REFUSAL, self.orrery("validate", DATA / f"manifest-{name}.yaml").stderr)
+        self.assertEqual(self.orrery("validate", DATA / "manifest-printed.yaml").stderr, "")
+        self.orrery("validate", DATA / "manifest-list.yaml", codes=(0,))
 
     def test_an_empty_behavior_has_the_default_policies(self):
         self.assertEqual(self.instances(self.file(f"maxReplicas: 20, {CPU}, behavior: {{}}")), 5)
@@ -104,15 +152,44 @@ class Manifest(ProgramTest):
                        "--set", f"system.web.deployment.autoscale.scale_up.select={select}")
             self.assertEqual(self.instances(file, *options), instances, (select, run_for))
 
-    def test_what_the_api_server_refuses_gets_a_warning(self):
+    def errors(self, settings: str) -> str:
+        return str(self.orrery("validate", self.file(settings), codes=(2,)).stderr)
+
+    def test_what_the_api_server_refuses_is_an_error(self) -> None:
         for settings, reason in REFUSED.items():
             with self.subTest(settings):
-                self.assertRegex(self.orrery("validate", self.file(settings)).stderr, f"(?s){REFUSAL}.*{reason}")
-
-    def test_a_short_form_gets_no_such_warning(self):
-        for settings in SHORT_FORMS:
+                self.assertRegex(self.errors(settings), rf"(?s)a.yaml:9:\d+: error: {REFUSAL}.*{reason}")
+        for settings, reason in MISTAKES.items():
             with self.subTest(settings):
-                self.assertNotIn(REFUSAL, self.orrery("validate", self.file(settings)).stderr)
+                self.assertIn(reason, self.errors(settings))
+
+    def test_what_cannot_affect_a_run_is_accepted_in_silence(self) -> None:
+        for settings in HARMLESS:
+            with self.subTest(settings):
+                self.assertEqual(self.orrery("validate", self.file(settings), codes=(0,)).stderr, "")
+
+    def test_an_autoscaler_scales_only_its_target(self) -> None:
+        for target, instances in (("Deployment, name: web", 6), ("Deployment, name: db", 3),
+                                  ("StatefulSet, name: web", 3)):
+            file = self.file(listed(workload(), autoscaler(f"kind: {target}")))
+            self.assertEqual(self.instances(file), instances, target)
+        self.assertIn("scales the StatefulSet 'web'", self.orrery("validate", file).stderr)
+
+    def test_without_a_request_an_autoscaler_does_not_scale(self) -> None:
+        for spec in "minReplicas: 1", f"metrics: [{METRIC}]":
+            file = self.file(f"{workload(spec='replicas: 1')}, autoscale: {autoscaler(spec=spec)}")
+            self.assertEqual(self.instances(file, "--set", "system.web.workers=1",
+                                            "--set", "system.web.service_time=9.9ms"), 1)
+            self.assertIn("the autoscaler of 'web' cannot scale by cpu", self.orrery("validate", file).stderr)
+
+    def test_a_stateful_set_and_recreate_choose_the_strategy(self) -> None:
+        change = ("--set", "faults=[{ at: 5s, rolling-update: web }]")
+        for manifest, strategy in ((workload("StatefulSet"), "stateful-set"),
+                                   (listed(workload("StatefulSet")), "stateful-set"),
+                                   ("replicas: 3, strategy: { type: Recreate }", "recreate")):
+            runs = [self.run_of(self.file(settings), *change)["fingerprint"] for settings in (
+                manifest, f"replicas: 3, rolling_update: {{ strategy: {strategy} }}", "replicas: 3")]
+            self.assertEqual([run == runs[0] for run in runs], [True, True, False], manifest)
 
     @suite.slow
     def test_special_values_mean_what_they_mean_in_kubernetes(self):
@@ -121,18 +198,29 @@ class Manifest(ProgramTest):
                 self.assertEqual(*(self.run_of(self.file(settings))["fingerprint"] for settings in pair))
 
     @suite.slow
-    def test_an_approximation_gets_a_caveat(self):
-        for settings, caveat in CAVEATS.items():
+    def test_what_is_not_modelled_is_refused_unless_it_is_left_out(self) -> None:
+        for settings, name in GAPS.items():
             with self.subTest(settings):
-                (found,) = self.run_of(self.file(settings), "--set", "run_for=1s")["unmodelled"]
-                self.assertIn(caveat, found)
+                self.assertIn(f"error: '{name}' is not modelled", self.errors(settings))
+                file = self.write("a.yaml", f"{HEAD}{{ {settings} }}\n    left_out: [{name}]")
+                (caveat,) = self.run_of(file, "--set", "run_for=1s")["unmodelled"]
+                self.assertIn(name, caveat)
 
-    def test_a_caveat_ends_with_its_cause(self):
-        file = self.file("livenessProbe: { exec: { command: [a] } }, "
-                         "lifecycle: { preStop: { exec: { command: [b] } } }")
-        self.assertIn("is not run", self.orrery("run", file, "--set", "run_for=1s").stdout)
-        self.assertNotIn("unmodelled", self.run_of(file, "--set", "system.web.deployment.liveness_probe.type=tcp",
-                                                   "--set", "system.web.deployment.pre_stop=1s"))
+    def test_a_modelled_setting_can_take_the_place_of_a_command(self) -> None:
+        file = self.file("livenessProbe: { exec: { command: [a] }, type: tcp }, "
+                         "lifecycle: { preStop: { exec: { command: [b] } } }, pre_stop: 1s")
+        self.assertNotIn("unmodelled", self.run_of(file))
+
+    @suite.slow
+    def test_a_stored_scenario_opens_with_what_is_now_refused(self) -> None:
+        for settings in [*REFUSED, *MISTAKES, *GAPS]:
+            with self.subTest(settings):
+                self.orrery("validate", self.write("a.yaml", f"x-stored: true\n{HEAD}{{ {settings} }}"), codes=(0,))
+
+    def test_a_new_version_is_checked_too(self) -> None:
+        change = "faults=[{ at: 5s, rolling-update: web, set: { deployment: { initContainers: [{ name: a }] } } }]"
+        done = self.orrery("run", self.file("replicas: 2"), "--set", change, codes=(2,))
+        self.assertIn("'initContainers' is not modelled", done.stderr)
 
     @suite.slow
     def test_a_remedy_changes_only_its_value(self):
@@ -147,11 +235,15 @@ class Manifest(ProgramTest):
         for seed in range(3 if suite.IS_QUICK else 12):
             objects, web, proxy = random_manifests.draw(seed)
             manifest = {"kind": "List", "items": objects} if seed % 2 else {**objects[0], "autoscale": objects[1]}
-            pasted = self.write("a.yaml", yaml.safe_dump(random_manifests.pasted(manifest, proxy), sort_keys=False))
+            scenario = random_manifests.pasted(manifest, proxy)
+            pasted = self.write("a.yaml", yaml.safe_dump(scenario, sort_keys=False))
+            errors = self.orrery("validate", pasted, codes=(0, 2)).stderr
+            for group, names in re.findall(r"give the group '(.*)' this line: left_out: (.*)", errors):
+                scenario["system"][group]["left_out"] = yaml.safe_load(names)
+            self.write("a.yaml", yaml.safe_dump(scenario, sort_keys=False))
             declared = self.write("b.yaml", json.dumps(random_manifests.scenario(web, proxy)))
             with self.subTest(seed):
                 self.assertEqual(self.run_of(pasted)["fingerprint"], self.run_of(declared)["fingerprint"])
-                self.assertNotIn(REFUSAL, self.orrery("validate", pasted).stderr)
 
 
 if __name__ == "__main__":

@@ -80,7 +80,7 @@ class Draw:
 
     def strategy(self, declared: Map) -> Map:
         if self.maybe(0.2):
-            declared.update(max_surge=0, max_unavailable="100%")
+            declared["strategy"] = "recreate"
             return {"type": "Recreate"}
         if self.maybe(0.2):
             return {}

@@ -71,7 +71,7 @@ void check_requests(LoadContext& load, const YamlNode& written, const GroupSpec&
       load.conditional.emplace_back(
           section->key_place,
           fmt::format("the autoscaler of '{}' cannot scale by {}, because this group lacks '{}', as in Kubernetes",
-                      group.beside, name, path));
+                      group.beside.empty() ? group.name : group.beside, name, path));
     // The default target counts too, so no SettingCondition can say this.
     const std::string of = fmt::format("deployment.autoscale.{}_of", name);
     if (const YamlEntry* entry = entry_at(written, of); entry != nullptr && !entry->value.is_none()) {

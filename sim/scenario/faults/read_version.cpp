@@ -46,10 +46,7 @@ class VersionReader {
     put(root, "system", empty_map());
     YamlNode& system = root.entries.front().value;
     put(system, group_.name, std::move(set));
-    const std::size_t earlier = load_.approximations.size();
     translate_manifests(load_, root);
-    // These do not depend on the settings of the first version.
-    for (std::size_t i = earlier; i < load_.approximations.size(); ++i) load_.approximations[i].path.clear();
     if (borrows) erase(system.entries.front().value, "handles");
     return system.entries.front().value;
   }

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <span>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -17,11 +19,32 @@
 namespace orrery {
 namespace {
 
-constexpr std::string_view kAutoscale = "deployment.autoscale", kRollingUpdate = "deployment.rolling_update";
+constexpr std::string_view kAutoscale = "deployment.autoscale", kStrategy = "deployment.rolling_update.strategy";
 
 // Whether the path is a declared setting or leads to one.
 bool is_declared_path(std::string_view path) {
   return std::ranges::any_of(deployment::settings(), [&](const Parameter& one) { return is_within(one.path, path); });
+}
+
+// Other objects that cannot affect a run. A disruption budget limits only drains, which no fault makes.
+constexpr std::string_view kHarmlessKinds =
+    "ConfigMap Secret ServiceAccount Role RoleBinding ClusterRole ClusterRoleBinding Namespace PersistentVolumeClaim "
+    "PodDisruptionBudget ServiceMonitor PodMonitor ReplicaSet Pod";
+
+bool is_workload(const YamlNode& object) { return is_one_of(text_at(object, "kind"), "Deployment StatefulSet"); }
+
+// An empty map if the key is absent.
+const YamlNode& part_at(const YamlNode& map, std::string_view key) {
+  const YamlNode* part = child(map, key);
+  return part != nullptr ? *part : empty_map();
+}
+
+// Whether a Service sends each request to any ready pod.
+bool is_plain_service(const YamlNode& object) {
+  const YamlNode& spec = part_at(object, "spec");
+  return text_at(object, "kind") == "Service" && text_at(spec, "publishNotReadyAddresses") != "true" &&
+         !mentions(spec, "ClientIP Local trafficDistribution") &&
+         !mentions(part_at(object, "metadata"), "io/topology-");
 }
 
 bool is_probe_handler(const YamlEntry& entry) { return is_one_of(entry.key, kProbeHandlers) && !entry.value.is_null; }
@@ -49,15 +72,20 @@ class ManifestReader {
     read_own_container_of_application();
     for (const DeferredPart& hook : hooks_) read_hook(notes_, hook.position, hook.entry->value);
     for (const DeferredPart& list : metrics_) read_metrics(notes_, list.position, *list.entry, container_, group_.key);
-    if (autoscaler_ && !has_scaling_target(notes_)) use_default_metric(*autoscaler_);
+    // Without a metric, Kubernetes scales by the CPU use of the whole pod.
+    if (autoscaler_ && !has_scaling_target(notes_)) notes_.imply("deployment.autoscale.cpu_of", "pod", *autoscaler_);
     return std::move(notes_).finish();
   }
 
  private:
   void read_section() {
-    if (const YamlEntry* section = group_.value.find("deployment"))
-      read_setting({{}, ManifestType::of_object(section->value), {group_.key, section->key}, section->key_place},
-                   *section);
+    const YamlEntry* section = group_.value.find("deployment");
+    if (section == nullptr) return;
+    const std::vector<YamlNode>& items = part_at(section->value, "items").items;
+    const auto listed = std::ranges::find_if(items, is_workload);
+    workload_ = listed != items.end() ? &*listed : &section->value;
+    read_setting({{}, ManifestType::of_object(section->value), {group_.key, section->key}, section->key_place},
+                 *section);
   }
 
   void read_own_container_of_application() {
@@ -79,18 +107,10 @@ class ManifestReader {
     }
   }
 
-  // Without a metric, Kubernetes scales by the CPU use of the whole pod.
-  void use_default_metric(const ManifestPosition& autoscaler) {
-    if (notes_.find("deployment.resources.requests.cpu") || notes_.find("deployment.resources.limits.cpu"))
-      notes_.imply("deployment.autoscale.cpu_of", "pod", autoscaler);
-    else if (autoscaler.type.is_strict())
-      notes_.add_caveat("the autoscaler follows the busy workers; without a CPU request, Kubernetes would not scale",
-                        "deployment.autoscale.workers", "none");
-  }
-
   void read_map(const ManifestPosition& map, const YamlNode& node) {
     if (!node.is_map()) return;
     notes_.check_required(map, node);
+    if (const YamlEntry* kind = node.find("kind"); kind != nullptr && map.type.has("kind")) read_kind(map, node, *kind);
     if (map.type.is_strict()) manifest().maps.push_back(map);
     for (const YamlEntry& entry : node.entries) read_entry(map, node, entry);
   }
@@ -104,12 +124,12 @@ class ManifestReader {
     // The translation nests the parts of a dotted key.
     if (!is_declared || key.find('.') != std::string::npos) manifest().has_manifest_names = true;
     if (map.type.is_strict() && !map.type.has(key) && (is_declared ? key == "resources" : is_read))
-      notes_.warn_of_misplaced_key(map, entry);
+      notes_.refuse_misplaced_key(map, entry);
     if (position.at.path == kAutoscale && text_at(entry.value, "kind") == "HorizontalPodAutoscaler")
       position.type = ManifestType::of_object(entry.value);
 
     if (is_declared && key == "resources" && map.type.name() == "PodSpec" && node.find("containers") != nullptr)
-      return read_pod_resources(position, entry);
+      return read_pod_resources(position, node, entry);
     if (is_declared) return read_setting(position, entry);
     // For a probe, a null is a change: it takes the probe away from a new version.
     if (is_read && entry.value.is_null && !position.at.path.ends_with("_probe")) return;
@@ -135,7 +155,7 @@ class ManifestReader {
     const bool is_section = setting != nullptr ? setting->type == ParameterType::section : at.path != "count";
     YamlNode value = entry.value;
     if (is_section) value.entries.clear();
-    value.text = declared_quantity(at.path, at.alias != nullptr ? at.alias->to_declared(value.text) : value.text);
+    value.text = declared_quantity(notes_, position, entry.value);
     if (at.alias != nullptr && is_default_at_zero(at.path) && entry.value.text == "0")
       value.text = setting->default_text;
     // Kubernetes prints the largest integer for a Deployment without a deadline.
@@ -152,9 +172,13 @@ class ManifestReader {
   void read_alias(const ManifestPosition& position, const YamlEntry& entry) {
     if (position.at.path == position.at.alias->scope && !entry.value.is_map())
       return notes_.refuse_value(entry, "a map");
-    check_integer(notes_, entry);
-    read_setting(position, entry);
     const std::string& text = entry.value.text;
+    const bool is_share = is_one_of(entry.key, "maxSurge maxUnavailable") && text.ends_with('%');
+    if (entry.key == "selectPolicy")
+      notes_.check_choice(entry, "Max Min Disabled");
+    else if (!is_share && entry.key != "preStop")  // this short form is Orrery's own
+      check_integer(notes_, entry);
+    read_setting(position, entry);
     if (entry.key == "targetCPUUtilizationPercentage" && !entry.value.is_none())
       notes_.imply("deployment.autoscale.cpu_of", "pod", position);
     // The API server fills in the default policies of both directions.
@@ -163,14 +187,14 @@ class ManifestReader {
       notes_.imply_section("deployment.autoscale.scale_up", position);
     if (position.type.name() == "Probe" && position.type.is_complete() && entry.value.is_map() &&
         std::ranges::none_of(entry.value.entries, is_probe_handler))
-      notes_.warn_of_refusal(entry.key_place, "a probe needs one of httpGet, grpc, tcpSocket and exec");
+      notes_.refuse(entry.key_place, "a probe needs one of httpGet, grpc, tcpSocket and exec");
     if (position.at.path.ends_with("_probe.grace") && text == "0")
-      notes_.warn_of_refusal(entry.value.place, "a probe's grace period must be at least 1");
-    if (!is_one_of(entry.key, "maxSurge maxUnavailable") || !text.ends_with('%')) return;
+      notes_.refuse(entry.value.place, "a probe's grace period must be at least 1");
+    if (!is_share) return;
     const auto percent = read_integer(std::string_view(text).substr(0, text.size() - 1));
-    if (!percent) notes_.warn_of_refusal(entry.value.place, fmt::format("{} must be a whole percentage", entry.key));
+    if (!percent) notes_.refuse(entry.value.place, fmt::format("{} must be a whole percentage", entry.key));
     if (percent && *percent > 100 && entry.key == "maxUnavailable")
-      notes_.warn_of_refusal(entry.value.place, "maxUnavailable must not exceed 100%");
+      notes_.refuse(entry.value.place, "maxUnavailable must not exceed 100%");
   }
 
   // A map on the way to a value.
@@ -187,13 +211,15 @@ class ManifestReader {
   }
 
   // The container's own values take precedence.
-  void read_pod_resources(const ManifestPosition& position, const YamlEntry& entry) {
+  void read_pod_resources(const ManifestPosition& position, const YamlNode& pod, const YamlEntry& entry) {
     const std::size_t first = manifest().values.size(), maps = manifest().maps.size();
     read_setting(position, entry);
     manifest().maps.resize(maps);
     for (ManifestValue& given : std::span(manifest().values).subspan(first)) given.is_implied = true;
-    if (!entry.value.entries.empty())
-      notes_.add_caveat("the resources of the pod count as those of its main container", "deployment.resources");
+    const std::vector<YamlNode>& containers = part_at(pod, "containers").items;
+    const bool is_shared = containers.size() > 1 || pod.find("initContainers") != nullptr;
+    if (!entry.value.entries.empty() && (is_shared || mentions(part_at(pod, "containers"), "requests: limits:")))
+      notes_.add_gap(entry.key, entry.key_place, "the resources of a pod count as those of its main container");
   }
 
   bool is_sidecar_group(const std::string& name) const {
@@ -211,8 +237,11 @@ class ManifestReader {
     };
     const YamlNode& own = *std::ranges::min_element(list.items, {}, rank);
     container_ = text_at(own, "name");
+    std::set<std::string> names;
     for (std::size_t i = 0; i < list.items.size(); ++i) {
       const ManifestPosition item = position.item(i, list.items[i]);
+      const std::string name = text_at(list.items[i], "name");
+      if (!name.empty() && !names.insert(name).second) notes_.refuse(item.place, "two containers have this name");
       if (&list.items[i] == &own)
         read_map(item, own);
       else
@@ -225,19 +254,49 @@ class ManifestReader {
     const bool is_sidecar = !is_init || text_at(container, "restartPolicy") == "Always";
     position.at = {};
     if (is_sidecar && is_sidecar_group(name)) return sidecars_.push_back({position, &container, is_init});
-    notes_.check_required(position, container);
+    notes_.add_other_keys(position, container);
     for (const YamlEntry& entry : container.entries)
-      if (!position.type.has(entry.key))
-        notes_.add_other_key(position, entry);
-      else if (!is_sidecar && (entry.key == "lifecycle" || entry.key.ends_with("Probe")))
-        notes_.warn_of_refusal(entry.key_place, "an init container needs `restartPolicy: Always` for probes and hooks");
-    notes_.add_unmodelled(position, "the container " + in_quotes(name));
-    notes_.add_caveat(
-        is_sidecar
-            ? fmt::format("the container {} is left out, with its probes and resources; add a group of that "
-                          "name with `beside: {}`",
-                          in_quotes(name), group_.key)
-            : fmt::format("the init container {} is not run; add its time to `provision_time`", in_quotes(name)));
+      if (!is_sidecar && (entry.key == "lifecycle" || entry.key.ends_with("Probe")))
+        notes_.refuse(entry.key_place, "an init container needs `restartPolicy: Always` for probes and hooks");
+    if (is_sidecar)
+      notes_.add_gap(name, position.place,
+                     fmt::format("this container needs a group of its name with `beside: {}`", group_.key));
+    else
+      notes_.add_gap("initContainers", position.place, "they are not run, so they do not delay the start",
+                     "provision_time");
+  }
+
+  void read_kind(const ManifestPosition& map, const YamlNode& object, const YamlEntry& kind) {
+    if (!notes_.check_choice(kind, "Deployment StatefulSet HorizontalPodAutoscaler List") || kind.value.text == "List")
+      return;
+    const YamlEntry* version = object.find("apiVersion");
+    if (version == nullptr || object.find("spec") == nullptr || text_at(part_at(object, "metadata"), "name").empty())
+      notes_.refuse(kind.key_place, "an object with a `kind` needs 'apiVersion', 'metadata.name' and 'spec'");
+    if (version != nullptr)
+      notes_.check_choice(*version, is_workload(object) ? "apps/v1" : "autoscaling/v2 autoscaling/v1");
+    if (kind.value.text != "StatefulSet") return;
+    const bool is_parallel = text_at(part_at(object, "spec"), "podManagementPolicy") == "Parallel";
+    notes_.imply(std::string(kStrategy), is_parallel ? "parallel-stateful-set" : "stateful-set", map.below(kind));
+  }
+
+  // `reference` is a scaleTargetRef. Returns a clause about it, or nothing if it may name this group's workload.
+  std::string other_target(const YamlNode& reference) const {
+    const auto differs = [&](const YamlNode& own, std::string_view key) {
+      return own.find(key) != nullptr && reference.find(key) != nullptr && text_at(own, key) != text_at(reference, key);
+    };
+    const bool is_other =
+        is_workload(*workload_) && (differs(*workload_, "kind") || differs(part_at(*workload_, "metadata"), "name"));
+    if (!is_other) return {};
+    return fmt::format("this autoscaler scales the {} {}", text_at(reference, "kind"),
+                       in_quotes(text_at(reference, "name")));
+  }
+
+  void check_selector(const YamlEntry& selector, const YamlNode& spec) {
+    const YamlNode& labels = part_at(part_at(part_at(spec, "template"), "metadata"), "labels");
+    if (selector.value.entries.empty()) notes_.refuse(selector.key_place, "the selector is empty");
+    for (const YamlEntry& label : part_at(selector.value, "matchLabels").entries)
+      if (text_at(labels, label.key) != label.value.text)
+        notes_.refuse(label.key_place, "the template's labels do not match the selector");
   }
 
   // The keys that are no setting, but affect what Kubernetes does. Returns false for any other key.
@@ -260,66 +319,59 @@ class ManifestReader {
         read_other_container(position.item(i, entry.value.items[i]), entry.value.items[i], true);
       return entry.value.is_list();
     } else if (key == "readinessGates" && !entry.value.items.empty()) {
-      notes_.imply("deployment.rolling_update.readiness_gate", "true", position);
-      notes_.add_caveat("a readiness gate only waits until the instance is on the endpoint list",
-                        "deployment.rolling_update.readiness_gate", "true");
+      read_readiness_gates(position, entry.value);
+    } else if (path == "deployment.readiness_probe.terminationGracePeriodSeconds") {
+      notes_.refuse(entry.key_place, "a readiness probe must not have a grace period");
     } else {
-      note_ignored_behaviour(position, entry);
+      if (key == "selector" && map.type.is_complete()) check_selector(entry, node);
+      if (const std::string other = key == "scaleTargetRef" ? other_target(entry.value) : ""; !other.empty())
+        notes_.add_mistake(entry.key_place, other, "paste it into the group that it scales");
       return false;
     }
     return true;
   }
 
-  void note_ignored_behaviour(const ManifestPosition& position, const YamlEntry& entry) {
-    const std::string& key = entry.key;
-    if (key == "paused" && entry.value.text == "true") notes_.add_caveat("the Deployment is paused, but rollouts run");
-    if (key == "tolerance")
-      notes_.add_caveat("the tolerance of one direction is ignored; `autoscale.tolerance` sets it for both",
-                        std::string(kAutoscale));
-    if (key == "kind" && !is_one_of(entry.value.text, "Deployment HorizontalPodAutoscaler List"))
-      notes_.add_caveat(fmt::format("the kind {} is treated as a Deployment", in_quotes(entry.value.text)));
-    if (is_one_of(key, "activeDeadlineSeconds ephemeralContainers") ||
-        position.at.path == "deployment.readiness_probe.terminationGracePeriodSeconds")
-      notes_.warn_of_refusal(entry.key_place, fmt::format("a Deployment must not have {} here", key));
-    // autoscaling/v1 has no keys for these parts, so the API server prints them as annotations.
-    const YamlNode* annotations = key == "metadata" ? child(entry.value, "annotations") : nullptr;
-    for (const std::string_view part : {"metrics", "behavior"})
-      if (annotations != nullptr && annotations->find(fmt::format("autoscaling.alpha.kubernetes.io/{}", part)))
-        notes_.add_caveat(fmt::format("the annotation with the autoscaler's {} is ignored; paste autoscaling/v2", part),
-                          std::string(kAutoscale));
+  // The load balancers of AWS and Google Cloud open their gates when they have registered the pod.
+  void read_readiness_gates(const ManifestPosition& position, const YamlNode& list) {
+    notes_.imply("deployment.rolling_update.readiness_gate", "true", position);
+    for (const YamlNode& item : list.items)
+      if (!mentions(item, "target-health. load-balancer-neg-ready"))
+        notes_.add_gap("readinessGates", item.place, "a gate waits only until the instance is on the endpoint list");
   }
 
   void read_recreate(const ManifestPosition& type, const YamlNode& strategy) {
     if (const YamlEntry* bounds = strategy.find("rollingUpdate"); bounds != nullptr && !bounds->value.is_null)
-      notes_.warn_of_refusal(bounds->key_place, "the strategy Recreate takes no rollingUpdate");
-    else
-      std::erase_if(manifest().maps, [](const ManifestPosition& map) { return map.at.path == kRollingUpdate; });
-    notes_.imply("deployment.rolling_update.max_surge", "0", type);
-    notes_.imply("deployment.rolling_update.max_unavailable", "100%", type);
-    notes_.add_caveat(
-        "with Recreate, the new instances start while the old ones still stop, so a real outage is longer",
-        "deployment.rolling_update.max_unavailable", "100%");
+      notes_.refuse(bounds->key_place, "the strategy Recreate takes no rollingUpdate");
+    notes_.imply(std::string(kStrategy), "recreate", type);
   }
 
-  // A List may have one Deployment and its autoscaler.
+  // A List may have one Deployment or StatefulSet, and its autoscaler.
   void read_items(const ManifestPosition& list, const YamlNode& node) {
-    std::vector<std::string> kinds;
+    bool has_autoscaler = false;
     for (std::size_t i = 0; i < node.items.size(); ++i) {
       const YamlNode& object = node.items[i];
       const std::string kind = text_at(object, "kind");
-      ManifestPosition position = list.item(i, object);
-      position.type = ManifestType::of_object(object);
-      position.at = {kind == "Deployment" ? "deployment" : std::string(kAutoscale)};
-      if (!is_one_of(kind, "Deployment HorizontalPodAutoscaler")) {
-        notes_.add_unmodelled(position, "the item of kind " + in_quotes(kind));
-      } else if (std::ranges::count(kinds, kind) > 0) {
-        notes_.reporter().error(object.place, fmt::format("items: a group takes only one {}", kind),
-                                "paste each Deployment into its own group");
+      const bool is_autoscaler = kind == "HorizontalPodAutoscaler";
+      const std::string other = other_target(part_at(part_at(object, "spec"), "scaleTargetRef"));
+      if (!other.empty()) {
+        notes_.reporter().warning(object.place, fmt::format("{}, so it has no effect on this group", other));
+      } else if (kind.empty()) {
+        notes_.refuse(object.place, "an item needs 'kind'");
+      } else if (!is_autoscaler && !is_workload(object)) {
+        if (!is_one_of(kind, kHarmlessKinds) && !is_plain_service(object))
+          notes_.add_gap(kind, object.place, "the settings of this object are not read");
+      } else if (is_autoscaler ? std::exchange(has_autoscaler, true) : &object != workload_) {
+        notes_.add_mistake(
+            object.place,
+            fmt::format("items: a group takes only one {}", is_autoscaler ? kind : "Deployment or StatefulSet"),
+            "paste each into its own group");
       } else {
+        ManifestPosition position = list.item(i, object);
+        position.type = ManifestType::of_object(object);
+        position.at = {is_autoscaler ? std::string(kAutoscale) : "deployment"};
         manifest().values.push_back({position.at.path, map_at(object.place), position});
         read_map(position, object);
       }
-      kinds.push_back(kind);
     }
   }
 
@@ -328,7 +380,8 @@ class ManifestReader {
   const YamlNode& system_;
   const YamlEntry& group_;
   ManifestNotes notes_;
-  std::string container_;  // the name of the group's own container
+  const YamlNode* workload_ = &empty_map();  // the Deployment or StatefulSet, or else the section
+  std::string container_;                    // the name of the group's own container
   std::vector<SidecarContainer> sidecars_;
   std::vector<DeferredPart> hooks_, metrics_;
   std::optional<ManifestPosition> autoscaler_;  // the map that has the keys of a HorizontalPodAutoscaler

@@ -37,15 +37,22 @@ struct ManifestValue {
   std::string before = {}, after = {};
 };
 
+// An error that does not keep the manifest from being read, so a stored scenario still opens.
+struct ManifestMistake {
+  Place place;
+  std::string text, note;
+};
+
 struct Manifest {
   std::vector<ManifestValue> values;   // in the order of the file; the first is the section itself
   std::vector<ManifestPosition> maps;  // that follow the schema of Kubernetes, and can take further keys
-  std::vector<ManifestCaveat> caveats;
+  std::vector<UnmodelledSetting> gaps;
+  std::vector<ManifestMistake> mistakes;
   bool has_manifest_names = false;  // otherwise the group needs no translation
 };
 
 // Of one group in `system`. If the group is `beside` another whose manifest has a container of its name, that
-// container belongs to it. A key that has no meaning here causes a warning or an error.
+// container belongs to it.
 Manifest read_manifest(const YamlNode& system, const YamlEntry& group, Reporter& reporter);
 
 // Whether Kubernetes reads 0 as the default of the setting with this declared path.

@@ -68,8 +68,7 @@ bool read_sleep_command(ManifestNotes& notes, const ManifestPosition& exec, cons
   add_pre_stop(notes, command.value.is_list() ? exec.below(command).item(sleep->item, item) : exec.below(command),
                text_node(std::string(sleep->time), item.place), item.text.substr(0, begin),
                item.text.substr(begin + sleep->time.size()));
-  if (sleep->does_more) notes.add_caveat("the preStop hook only sleeps; the rest of its command is not run");
-  notes.add_other_keys(exec, node, "command");
+  if (sleep->does_more) notes.add_gap("preStop", item.place, "only the sleep of this command counts", "pre_stop");
   return true;
 }
 
@@ -81,12 +80,13 @@ void read_sleep_action(ManifestNotes& notes, const ManifestPosition& sleep, cons
   check_integer(notes, *seconds);
   add_pre_stop(notes, sleep.below(*seconds), seconds->value);
   const ManifestValue* given = notes.find("deployment.grace");
+  if (given != nullptr && given->from.at.alias == nullptr) return;  // Kubernetes does not see `grace`
   const std::string_view grace =
       given != nullptr ? given->value.text : deployment::settings().find("deployment.grace")->default_text;
   const auto time = read_duration(notes.manifest().values.back().value.text), limit = read_duration(grace);
   if (time && limit && *time > *limit)
-    notes.warn_of_refusal(seconds->value.place,
-                          fmt::format("the sleep must not exceed terminationGracePeriodSeconds, which is {}", grace));
+    notes.refuse(seconds->value.place,
+                 fmt::format("the sleep must not exceed terminationGracePeriodSeconds, which is {}", grace));
 }
 
 }  // namespace
@@ -99,20 +99,19 @@ void read_probe_handler(ManifestNotes& notes, const ManifestPosition& probe, con
   if (handler.key == "tcpSocket") notes.imply(type, "tcp", position);
   if (handler.key == "exec") {
     notes.imply(type, "exec", position);
-    notes.add_caveat(fmt::format("the command of {} is not run, so it does not notice a server that hangs or fails",
-                                 probe.keys.back()),
-                     type, "exec");
+    notes.add_gap("exec", handler.key_place, "the command is not run, so the probe passes even if the server hangs",
+                  type.substr(type.find('.') + 1));
   }
   const YamlEntry* path = handler.value.find("path");
   const std::string operation = path != nullptr ? operation_of_path(path->value.text, operations) : "";
   if (!operation.empty()) notes.imply(probe.at.path + ".operation", operation, position.below(*path));
-  notes.add_other_keys(position, handler.value, operation.empty() ? "" : "path");
+  notes.add_other_keys(position, handler.value);
 }
 
 void read_hook(ManifestNotes& notes, const ManifestPosition& position, const YamlNode& hook) {
   const bool is_pre_stop = position.keys.back() == "preStop";
   if (std::ranges::count_if(hook.entries, [&](const YamlEntry& one) { return position.type.has(one.key); }) != 1)
-    notes.warn_of_refusal(position.place, "a hook needs exactly one of exec, httpGet and sleep");
+    notes.refuse(position.place, "a hook needs exactly one of exec, httpGet and sleep");
   for (const YamlEntry& entry : hook.entries) {
     ManifestPosition action = position.below(entry);
     action.owner = position.keys.size();
@@ -122,22 +121,21 @@ void read_hook(ManifestNotes& notes, const ManifestPosition& position, const Yam
       read_sleep_action(notes, action, entry);
     } else if (!entry.value.is_map()) {
       notes.refuse_value(entry, "a map");
-    } else if (!is_pre_stop || entry.key != "exec" || !read_sleep_command(notes, action, entry.value)) {
-      notes.add_unmodelled(position);
+    } else {
       notes.add_other_keys(action, entry.value);
       if (!is_pre_stop)
-        notes.add_caveat("the postStart hook is not run; add its time to `start_time`");
-      else if (notes.find(kPreStop) == nullptr)
-        notes.add_caveat("the preStop hook is not run; give its time as in `pre_stop: 5s`", std::string(kPreStop),
-                         "none");
+        notes.add_gap("postStart", position.place, "the hook is not run, so it does not delay the start", "start_time");
+      else if (entry.key != "exec" || !read_sleep_command(notes, action, entry.value))
+        notes.add_gap("preStop", position.place, "the hook is not run, and its time is unknown", "pre_stop");
     }
   }
 }
 
 void check_integer(ManifestNotes& notes, const YamlEntry& entry) {
   const YamlNode& value = entry.value;
-  if (read_number(value.text) && (value.is_quoted || !read_integer(value.text)))
-    notes.warn_of_refusal(value.place, fmt::format("{} must be a whole number without quotes", entry.key));
+  if (value.is_text() && !value.is_none() && (value.is_quoted || !read_integer(value.text)))
+    notes.refuse(value.place, fmt::format("{} must be a whole number without quotes or a unit", entry.key),
+                 "Orrery's own name for the setting takes other values; `orrery describe` has that name");
 }
 
 }  // namespace orrery

@@ -15,7 +15,7 @@ void read_probe_handler(ManifestNotes& notes, const ManifestPosition& probe, con
 // `pre_stop`.
 void read_hook(ManifestNotes& notes, const ManifestPosition& position, const YamlNode& hook);
 
-// Warns of a number with a fraction or in quotes, where Kubernetes takes an integer. A number with a unit passes.
+// For a key that takes an integer in Kubernetes.
 void check_integer(ManifestNotes& notes, const YamlEntry& entry);
 
 }  // namespace orrery

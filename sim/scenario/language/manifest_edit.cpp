@@ -3,6 +3,7 @@
 #include "scenario/language/manifest_edit.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -11,6 +12,7 @@
 #include "core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/language/left_out.h"
 #include "scenario/language/manifest_notes.h"
 #include "services/deployment/deployment_settings.h"
 #include "text/words.h"
@@ -62,7 +64,8 @@ FileKeys declared_keys(const std::string& group, std::string_view path) {
   return keys;
 }
 
-// The value as Kubernetes spells it, such as 60 for 1min. A value that it cannot express keeps its unit.
+// The value as Kubernetes spells it, such as 60 for 1min. A value that it cannot express keeps its unit, which
+// is a mistake.
 std::string kubernetes_text(const Alias* alias, const std::string& text) {
   if (alias == nullptr) return text;
   const std::string converted = alias->from_declared(text);
@@ -98,11 +101,23 @@ class GroupEdit {
       : system_(system), group_(std::move(group)), wanted_(std::move(wanted)), settled_(std::move(settled)) {}
 
   void run() {
-    do manifest_ = quietly_read(system_, group_);
-    while (correct_first_difference());
+    manifest_ = quietly_read(system_, group_);
+    const std::vector<UnmodelledSetting> gaps = manifest_.gaps;
+    while (correct_first_difference()) manifest_ = quietly_read(system_, group_);
+    for (const UnmodelledSetting& gap : gaps)
+      if (std::ranges::count(manifest_.gaps, gap.name, &UnmodelledSetting::name) == 0) unlist(gap.name);
   }
 
  private:
+  // `left_out` must not name a part that is gone.
+  void unlist(const std::string& name) {
+    YamlNode& group = system_.find(group_)->value;
+    YamlEntry* listed = group.find(kLeftOut);
+    if (listed == nullptr) return;
+    std::erase_if(listed->value.items, [&](const YamlNode& item) { return item.text == name; });
+    if (listed->value.is_list() ? listed->value.items.empty() : listed->value.text == name) erase(group, kLeftOut);
+  }
+
   // Each call either removes a key or settles a path, so the calls end.
   bool correct_first_difference() {
     const FlatSettings present = flat_settings(manifest_);
@@ -120,6 +135,19 @@ class GroupEdit {
     return false;
   }
 
+  // Takes the change back if Kubernetes would refuse it.
+  bool is_accepted(const std::function<void()>& change) {
+    YamlNode before = system_;
+    change();
+    if (quietly_read(system_, group_).mistakes.size() <= manifest_.mistakes.size()) return true;
+    system_ = std::move(before);
+    return false;
+  }
+
+  static std::size_t length_of(const ManifestValue& given) {
+    return given.from.owner != 0 ? given.from.owner : given.from.keys.size();
+  }
+
   void remove(const std::string& path, bool is_section) {
     const auto is_removable = [&](const ManifestValue& given) {
       // An implied value goes with its key only if that key belongs to the section that is removed.
@@ -127,8 +155,8 @@ class GroupEdit {
              (!given.is_implied ||
               (is_section && (given.value.is_map() || given.from.keys.back() == "readinessGates")));
     };
-    if (const auto given = std::ranges::find_if(manifest_.values, is_removable); given != manifest_.values.end())
-      return erase_at(given->from.keys, given->from.owner != 0 ? given->from.owner : given->from.keys.size());
+    const auto given = std::ranges::find_if(manifest_.values, is_removable);
+    if (given != manifest_.values.end() && is_accepted([&] { erase_at(given->from.keys, length_of(*given)); })) return;
     const Parameter* setting = deployment::settings().find(path);
     write(path, text_node(std::string(setting != nullptr ? setting->default_text : "none")));
   }
@@ -144,23 +172,36 @@ class GroupEdit {
     if (is_wrapper && parent.items.empty() && parent.entries.empty()) erase_at(keys, length - 1);
   }
 
+  // Erases the value, or the item of a list that needs it. What is lost with it is written again.
+  void give_up(const ManifestValue& given) {
+    const FileKeys& keys = given.from.keys;
+    const bool is_of_policy = std::ranges::count(keys, "policies") > 0;
+    const std::size_t length = is_of_policy ? keys.size() - 1 : length_of(given);
+    erase_at(keys, length);
+    for (const ManifestValue& other : manifest_.values)
+      if (other.from.keys.size() >= length &&
+          std::ranges::equal(std::span(keys).first(length), std::span(other.from.keys).first(length)))
+        settled_.erase(other.path);
+  }
+
+  bool is_written(const FileKeys& keys, YamlNode value, std::string text) {
+    if (value.is_text()) value.text = std::move(text);
+    return is_accepted([&] { node_made_at(system_, keys) = value; });
+  }
+
+  // A value that Kubernetes would refuse gets Orrery's name.
   void write(const std::string& path, YamlNode value) {
     settled_.insert(path);
+    const FileKeys declared = declared_keys(group_, path);
     const auto is_own = [&](const ManifestValue& given) { return given.path == path && !given.is_implied; };
     if (const auto given = std::ranges::find_if(manifest_.values, is_own); given != manifest_.values.end()) {
-      YamlNode& node = node_made_at(system_, given->from.keys);
-      if (value.is_text()) value.text = text_in_place(*given, value.text);
-      node = std::move(value);
-      return;
+      if (is_written(given->from.keys, value, text_in_place(*given, value.text))) return;
+      if (given->from.keys != declared) return give_up(*given);
     }
-    FileKeys keys = declared_keys(group_, path);
     for (const ManifestPosition& map : manifest_.maps)
-      if (const auto position = new_position(map, node_made_at(system_, map.keys), path)) {
-        keys = position->keys;
-        value.text = kubernetes_text(position->at.alias, value.text);
-        break;
-      }
-    node_made_at(system_, keys) = std::move(value);
+      if (const auto position = new_position(map, node_made_at(system_, map.keys), path))
+        if (is_written(position->keys, value, kubernetes_text(position->at.alias, value.text))) return;
+    node_made_at(system_, declared) = std::move(value);
   }
 
   YamlNode& system_;

@@ -10,7 +10,8 @@ namespace orrery {
 
 // Gives the declared `path` of the group the value, or removes it if `value` is null. Every other setting of every
 // group keeps its value. A setting stays where the manifest has it, and a new one gets the key that Kubernetes has for
-// it. Returns false, and changes nothing, if the value simply belongs at the declared keys.
+// it, unless Kubernetes would refuse the value. Returns false, and changes nothing, if the value simply belongs at the
+// declared keys.
 bool change_manifest(YamlNode& system, const std::string& group, const std::string& path, const YamlNode* value);
 
 // The node at these keys, where the key of an item is its position from 0. Missing maps are made on the way.

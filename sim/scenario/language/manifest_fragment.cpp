@@ -7,7 +7,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/manifest_notes.h"
 #include "scenario/language/settings.h"
-#include "scenario/scenario.h"
+#include "scenario/language/stored_settings.h"
 #include "text/words.h"
 
 namespace orrery {
@@ -59,22 +59,12 @@ void translate_manifests(LoadContext& load, YamlNode& root) {
       manifests.emplace_back(&group.value, std::move(manifest));
   for (const auto& [group, manifest] : manifests) {
     translate_group(load.reporter, *group, manifest);
-    std::ranges::copy(manifest.caveats, std::back_inserter(load.approximations));
+    std::ranges::copy(manifest.gaps, std::back_inserter(load.unmodelled));
+    for (const ManifestMistake& one : manifest.mistakes) refuse_unless_stored(load, one.place, one.text, one.note);
+    // A request is for the scheduler too, so it gets no warning if no autoscaler reads it.
+    for (const ManifestValue& given : manifest.values)
+      if (is_within(given.path, "deployment.resources.requests")) load.conditional.emplace_back(given.from.place, "");
   }
-}
-
-std::vector<Caveat> manifest_caveats(const LoadContext& load, const YamlNode& root) {
-  std::vector<Caveat> caveats;
-  for (const ManifestCaveat& one : load.approximations) {
-    std::vector<std::string> keys{"system", one.group};
-    if (node_at_keys(root, keys) == nullptr) continue;
-    for (const std::string_view key : parts_between(one.path, ".")) keys.emplace_back(key);
-    const YamlNode* node = node_at_keys(root, keys);
-    const std::string_view value = node == nullptr || node->is_none() ? std::string_view("none") : node->text;
-    if (one.path.empty() || (one.when.empty() ? value != "none" : value == one.when))
-      caveats.push_back({one.group, one.text, {}, {}, {}});
-  }
-  return caveats;
 }
 
 }  // namespace orrery

@@ -8,16 +8,11 @@
 
 namespace orrery {
 
-struct Caveat;
-
 // The keys of a manifest that may stand in the map with this declared path.
 std::vector<std::string_view> manifest_keys(const std::string& path);
 
-// Rewrites each group to declared names. A key of a manifest that has no meaning here causes a warning or an error.
-// What is only approximated is added to `load.approximations`.
+// Rewrites each group to declared names. What Kubernetes would refuse is an error. What is not modelled is added to
+// `load.unmodelled`.
 void translate_manifests(LoadContext& load, YamlNode& root);
-
-// The approximations that still apply to the translated scenario, after its variant and overrides.
-std::vector<Caveat> manifest_caveats(const LoadContext& load, const YamlNode& root);
 
 }  // namespace orrery

@@ -13,12 +13,6 @@
 namespace orrery {
 namespace {
 
-// Released files may have these keys in any map, so a wrong place is no error.
-constexpr std::string_view kKeysOfAnyPlace =
-    "apiVersion kind metadata selector revisionHistoryLimit scaleTargetRef name image imagePullPolicy imagePullSecrets "
-    "command args ports env envFrom volumes volumeMounts securityContext serviceAccountName affinity nodeSelector "
-    "tolerations topologySpreadConstraints priorityClassName dnsPolicy ephemeral-storage";
-
 std::string keys_below_group(const ManifestPosition& map) {
   return fmt::format("{}", fmt::join(map.keys.begin() + 1, map.keys.end(), "."));
 }
@@ -27,6 +21,13 @@ bool is_port(const YamlNode& value) {
   const auto number = read_integer(value.text);
   if (number && !value.is_quoted) return *number >= 1 && *number <= 65535;
   return std::ranges::any_of(value.text, [](char letter) { return letter >= 'a' && letter <= 'z'; });
+}
+
+// Every pod tolerates an unreachable node for 300 s, unless it says otherwise.
+bool changes_eviction(const YamlNode& toleration) {
+  const std::string key = text_at(toleration, "key"), effect = text_at(toleration, "effect");
+  return (key.empty() || key.ends_with("/unreachable")) && (effect.empty() || effect == "NoExecute") &&
+         text_at(toleration, "tolerationSeconds") != "300";
 }
 
 std::string own_place_note(std::string_view key) {
@@ -40,6 +41,11 @@ bool is_one_of(std::string_view key, std::string_view list) { return std::ranges
 
 bool is_within(std::string_view path, std::string_view section) {
   return path.starts_with(section) && (path.size() == section.size() || path[section.size()] == '.');
+}
+
+bool mentions(const YamlNode& node, std::string_view list) {
+  const std::string text = flow_text(node);
+  return std::ranges::any_of(words(list), [&](std::string_view word) { return text.find(word) != std::string::npos; });
 }
 
 YamlNode map_at(Place place) {
@@ -74,24 +80,22 @@ void ManifestNotes::imply_section(std::string path, const ManifestPosition& from
   manifest_.values.push_back({std::move(path), map_at(from.place), from, true});
 }
 
-void ManifestNotes::add_caveat(std::string text, std::string path, std::string when) {
-  manifest_.caveats.push_back({group_, std::move(text), std::move(path), std::move(when)});
+void ManifestNotes::add_gap(std::string name, Place place, std::string reason, std::string nearest) {
+  if (!nearest.empty()) nearest.insert(0, "deployment.");
+  manifest_.gaps.push_back({group_, std::move(name), place, std::move(reason), std::move(nearest)});
 }
 
-void ManifestNotes::add_unmodelled(const ManifestPosition& part, std::string name) {
-  if (name.empty()) name = in_quotes(part.keys.back());
-  if (unmodelled_.empty()) first_unmodelled_ = part.place;
-  if (std::ranges::count(unmodelled_, name) == 0) unmodelled_.push_back(std::move(name));
+void ManifestNotes::add_mistake(Place place, std::string text, std::string note) {
+  manifest_.mistakes.push_back({place, std::move(text), std::move(note)});
 }
 
-void ManifestNotes::warn_of_refusal(Place place, std::string_view reason, std::string note) {
-  reporter_.warning(place, fmt::format("Kubernetes would refuse this manifest: {}", reason), std::move(note));
+void ManifestNotes::refuse(Place place, std::string_view reason, std::string note) {
+  add_mistake(place, fmt::format("Kubernetes would refuse this manifest: {}", reason), std::move(note));
 }
 
 void ManifestNotes::refuse_value(const YamlEntry& entry, std::string_view expected, std::string note) {
-  reporter_.error(entry.value.is_text() ? entry.value.place : entry.key_place,
-                  fmt::format("{}: expected {}, found {}", entry.key, expected, found_text(entry.value)),
-                  std::move(note));
+  add_mistake(entry.value.is_text() ? entry.value.place : entry.key_place,
+              fmt::format("{}: expected {}, found {}", entry.key, expected, found_text(entry.value)), std::move(note));
 }
 
 bool ManifestNotes::check_choice(const YamlEntry& entry, std::string_view choices, std::string note) {
@@ -103,32 +107,78 @@ bool ManifestNotes::check_choice(const YamlEntry& entry, std::string_view choice
 void ManifestNotes::check_required(const ManifestPosition& map, const YamlNode& node) {
   for (const std::string_view key : map.type.required_keys())
     if (const YamlNode* value = child(node, key); value == nullptr || value->is_null)
-      warn_of_refusal(map.place, fmt::format("this {} needs '{}'", map.type.name(), key));
+      refuse(map.place, fmt::format("this {} needs '{}'", map.type.name(), key));
 }
 
 void ManifestNotes::add_other_key(const ManifestPosition& map, const YamlEntry& entry) {
-  if (!map.type.has(entry.key)) {
-    if (!is_one_of(entry.key, kKeysOfAnyPlace)) return refuse_key(map, entry);
-    warn_of_misplaced_key(map, entry);
-  }
-  add_unmodelled(map.below(entry));
+  if (!map.type.has(entry.key)) return refuse_key(map, entry);
+  if (entry.value.kind == YamlNode::Kind::nothing) return;
+  check_other_value(map, entry);
+  find_gap(entry);
+  const ManifestPosition inner = map.below(entry);
+  if (inner.type.keys().empty()) return;
+  if (entry.value.is_text()) return refuse_value(entry, "a map or a list of maps");
+  add_other_keys(inner, entry.value);
 }
 
-void ManifestNotes::add_other_keys(const ManifestPosition& map, const YamlNode& node, std::string_view except) {
-  check_required(map, node);
-  for (const YamlEntry& entry : node.entries) {
-    if (entry.key == except) continue;
-    if (!map.type.has(entry.key)) warn_of_misplaced_key(map, entry);
-    if (entry.key == "port" && !is_port(entry.value))
-      warn_of_refusal(entry.key_place, "a port must be a name, or a number between 1 and 65535");
-    add_unmodelled(map.below(entry));
-  }
+void ManifestNotes::add_other_keys(const ManifestPosition& map, const YamlNode& node) {
+  for (std::size_t i = 0; i < node.items.size(); ++i) add_other_keys(map.item(i, node.items[i]), node.items[i]);
+  if (!node.is_list()) check_required(map, node);
+  for (const YamlEntry& entry : node.entries) add_other_key(map, entry);
 }
 
-void ManifestNotes::warn_of_misplaced_key(const ManifestPosition& map, const YamlEntry& entry) {
+void ManifestNotes::check_other_value(const ManifestPosition& map, const YamlEntry& entry) {
+  const YamlNode& value = entry.value;
+  if (is_one_of(entry.key, "port containerPort") && !is_port(value))
+    refuse(value.place, "a port must be a name, or a number between 1 and 65535");
+  if (map.type.name() == "EnvVar" && !value.is_quoted &&
+      (read_number(value.text) || is_one_of(value.text, "true false")))
+    refuse(value.place, "this value needs quotes");
+  if (is_one_of(entry.key, "activeDeadlineSeconds ephemeralContainers"))
+    refuse(entry.key_place, fmt::format("a template must not have {}", entry.key));
+  if (entry.key == "imagePullPolicy") check_choice(entry, "Always IfNotPresent Never");
+  if (entry.key == "podManagementPolicy") check_choice(entry, "OrderedReady Parallel");
+  if (entry.key == "type" && map.type.name() == "StatefulSetUpdateStrategy")
+    check_choice(entry, "RollingUpdate OnDelete");
+}
+
+// All other keys describe the application, which the scenario describes by its own settings, or ask for machines and
+// rights, which the model always grants.
+void ManifestNotes::find_gap(const YamlEntry& entry) {
+  const std::string &key = entry.key, &text = entry.value.text;
+  const auto gap = [&](const char* reason, const char* nearest = "") {
+    add_gap(key, entry.key_place, reason, nearest);
+  };
+  const bool has_items = !entry.value.items.empty();
+  if ((key == "paused" && !is_one_of(text, "false False no")) || (key == "partition" && text != "0"))
+    gap("a rollout always goes on until it has replaced all instances");
+  if (key == "type" && text == "OnDelete")
+    add_gap(text, entry.value.place, "a rollout deletes the old instances itself");
+  if (key == "maxUnavailable" && text != "1") gap("a StatefulSet replaces one instance at a time");
+  if (key == "revisionHistoryLimit" && text == "0") gap("`rollout-undo` always has the previous revision");
+  if (key == "persistentVolumeClaimRetentionPolicy" && text_at(entry.value, "whenScaled") == "Delete")
+    gap("a StatefulSet keeps its disks");
+  if (key == "nodeName" ||
+      (is_one_of(key, "affinity nodeSelector") && mentions(entry.value, "podAffinity /zone /region")))
+    gap("the scenario places the instances, and they are spread over the group's zones");
+  if (key == "schedulingGates" && has_items) gap("nothing holds a new pod back", "provision_time");
+  if (key == "tolerations" && std::ranges::any_of(entry.value.items, changes_eviction))
+    gap("a pod on a failed machine is removed after 5 min");
+  if (key == "restartPolicyRules" && has_items) gap("the supervisor always restarts a process");
+  if (key == "host" && !is_one_of(text, "localhost 127.0.0.1") && !text.empty())
+    gap("a probe goes to its own instance");
+  if (key == "tolerance" && !is_one_of(text, "0.1 100m"))
+    gap("both directions have the same tolerance", "autoscale.tolerance");
+  // autoscaling/v1 has no keys for these parts, so the API server prints them as annotations.
+  for (const char* name : {"autoscaling.alpha.kubernetes.io/metrics", "autoscaling.alpha.kubernetes.io/behavior"})
+    if (const YamlEntry* annotation = entry.value.find(name))
+      add_gap(name, annotation->key_place, "annotations are not read, so paste autoscaling/v2");
+}
+
+void ManifestNotes::refuse_misplaced_key(const ManifestPosition& map, const YamlEntry& entry) {
   const std::string nearest = did_you_mean(entry.key, map.type.keys()), own_place = own_place_note(entry.key);
-  warn_of_refusal(entry.key_place, fmt::format("{} does not belong in {}", in_quotes(entry.key), keys_below_group(map)),
-                  own_place.empty() ? nearest : own_place);
+  refuse(entry.key_place, fmt::format("{} does not belong in {}", in_quotes(entry.key), keys_below_group(map)),
+         own_place.empty() ? nearest : own_place);
 }
 
 void ManifestNotes::refuse_key(const ManifestPosition& map, const YamlEntry& entry) {
@@ -147,8 +197,7 @@ void ManifestNotes::refuse_key(const ManifestPosition& map, const YamlEntry& ent
   if (note.empty()) note = own_place_note(entry.key);
   if (note.empty()) note = did_you_mean(entry.key, all);
   if (note.empty()) note = "expected " + one_of(declared.empty() ? all : declared, all.size());
-  reporter_.error(entry.key_place, fmt::format("unknown key {} in {}", in_quotes(entry.key), keys_below_group(map)),
-                  note);
+  add_mistake(entry.key_place, fmt::format("unknown key {} in {}", in_quotes(entry.key), keys_below_group(map)), note);
 }
 
 Manifest ManifestNotes::finish() && {
@@ -160,10 +209,11 @@ Manifest ManifestNotes::finish() && {
     };
     if (!one.is_implied || std::ranges::none_of(all, replaces)) manifest_.values.push_back(one);
   }
-  if (!unmodelled_.empty())
-    reporter_.warning(first_unmodelled_,
-                      fmt::format("deployment: these keys of the manifest are not modelled and have no effect: {}",
-                                  fmt::join(unmodelled_, ", ")));
+  // Orrery's own setting can say what a command does.
+  for (UnmodelledSetting& gap : manifest_.gaps) {
+    const ManifestValue* given = is_one_of(gap.name, "exec preStop") ? find(gap.nearest) : nullptr;
+    gap.is_neutral = given != nullptr && !given->is_implied && given->from.at.alias == nullptr;
+  }
   return std::move(manifest_);
 }
 

@@ -27,23 +27,19 @@ ManifestValue scaling_value(ManifestNotes& notes, const ManifestPosition& map, c
                             const ManifestPath& at) {
   ManifestValue given{at.path, entry.value, map.below(entry)};
   given.from.at = at;
-  given.value.text = declared_quantity(at.path, at.alias->to_declared(entry.value.text));
+  given.value.text = declared_quantity(notes, given.from, entry.value);
   if (!at.path.ends_with("_per_instance")) check_integer(notes, entry);
   return given;
 }
 
-// The targets in `resource` or `containerResource`. autoscaling/v2beta1 had them directly in that map.
+// The targets in `resource` or `containerResource`.
 std::vector<ManifestValue> read_resource_targets(ManifestNotes& notes, const ManifestPosition& source,
                                                  const YamlNode& node) {
   const ManifestPath path{fmt::format("deployment.autoscale.metrics.{}.resource.target", text_at(node, "name"))};
   std::vector<ManifestValue> targets;
   notes.check_required(source, node);
-  for (const YamlEntry& entry : node.entries) {
-    if (is_one_of(entry.key, "targetAverageUtilization targetAverageValue"))
-      targets.push_back(scaling_value(notes, source, entry, path.below("a" + entry.key.substr(7))));
-    else if (!source.type.has(entry.key))
-      notes.add_other_key(source, entry);
-  }
+  for (const YamlEntry& entry : node.entries)
+    if (!source.type.has(entry.key)) notes.add_other_key(source, entry);
   const YamlEntry* target = node.find("target");
   if (target == nullptr) return targets;
   const ManifestPosition position = source.below(*target);
@@ -56,7 +52,7 @@ std::vector<ManifestValue> read_resource_targets(ManifestNotes& notes, const Man
     else
       notes.add_other_key(position, entry);
   }
-  if (targets.size() > 1) notes.warn_of_refusal(position.place, "a target has either a value or a utilization");
+  if (targets.size() > 1) notes.refuse(position.place, "a target has either a value or a utilization");
   return targets;
 }
 
@@ -98,7 +94,7 @@ bool has_scaling_target(const ManifestNotes& notes) {
 void read_metrics(ManifestNotes& notes, const ManifestPosition& position, const YamlEntry& list,
                   const std::string& container, const std::string& group) {
   if (!list.value.is_list()) return notes.refuse_value(list, "a list");
-  const std::size_t errors = notes.reporter().error_count();
+  const std::size_t mistakes = notes.manifest().mistakes.size();
   for (std::size_t i = 0; i < list.value.items.size(); ++i) {
     const YamlNode& item = list.value.items[i];
     ManifestPosition at = position.item(i, item);
@@ -110,21 +106,22 @@ void read_metrics(ManifestNotes& notes, const ManifestPosition& position, const 
     const std::vector<ManifestValue> targets =
         is_modelled ? read_resource_targets(notes, at.below(*source), source->value) : std::vector<ManifestValue>();
     if (source == nullptr || (is_resource && resource.empty()) || (is_modelled && targets.empty())) {
-      notes.reporter().error(item.place,
-                             "metrics: expected a resource with its name, and an averageUtilization or averageValue",
-                             "the other targets are autoscale.workers and autoscale.lag");
+      notes.add_mistake(item.place,
+                        "metrics: expected a resource with its name, and an averageUtilization or averageValue",
+                        "the other targets are autoscale.workers and autoscale.lag");
       continue;
     }
     const std::string named = source->key == "resource" ? "pod" : text_at(source->value, "container");
     if (is_modelled && add_resource_target(notes, targets.front(), resource, named == container ? group : named))
       continue;
-    notes.add_unmodelled(at, fmt::format("metric {}", i + 1));
-    notes.add_caveat(
-        fmt::format("the autoscaler ignores its metric {}, {}", i + 1,
-                    is_modelled ? "which is a second one for " + resource : "which is not the use of CPU or memory"),
-        "deployment.autoscale");
+    notes.add_gap(text_at(item, "type"), item.place,
+                  is_modelled ? fmt::format("the autoscaler already has such a target for {}", resource)
+                              : "the autoscaler measures only CPU, memory, busy workers and lag",
+                  is_modelled                 ? ""
+                  : source->key == "external" ? "autoscale.lag"
+                                              : "autoscale.workers");
   }
-  if (!list.value.items.empty() && !has_scaling_target(notes) && notes.reporter().error_count() == errors)
+  if (!list.value.items.empty() && !has_scaling_target(notes) && notes.manifest().mistakes.size() == mistakes)
     notes.reporter().error(list.value.items.front().place, "metrics: only the use of cpu and memory is modelled",
                            "add autoscale.workers or autoscale.lag to stand for this metric");
 }
@@ -163,10 +160,15 @@ void read_scaling_policies(ManifestNotes& notes, const ManifestPosition& rules, 
     notes.imply(rules.at.path + ".further_limits", fmt::format("{}", fmt::join(further, ", ")), position);
 }
 
-std::string declared_quantity(std::string_view path, const std::string& text) {
+std::string declared_quantity(ManifestNotes& notes, const ManifestPosition& position, const YamlNode& value) {
+  const std::string& path = position.at.path;
+  std::string text = position.at.alias != nullptr ? position.at.alias->to_declared(value.text) : value.text;
   const Parameter* setting = deployment::settings().find(path);
   if (setting == nullptr || (setting->type != ParameterType::memory && setting->type != ParameterType::cores))
     return text;
+  const std::string unit = text.substr(text.find_last_of("0123456789.") + 1);
+  if (position.type.is_complete() && !value.is_none() && !unit.empty() && !is_one_of(unit, "m k M G T Ki Mi Gi Ti"))
+    notes.refuse(value.place, fmt::format("it has no unit {}", in_quotes(unit)), "write a unit such as 'Mi' or 'M'");
   if (text == "0" && is_within(path, "deployment.resources")) return "none";
   if (setting->type != ParameterType::memory || !text.ends_with('m')) return text;
   // The API server prints 1.2Gi as 1288490188800m. A small number, such as 400m, was meant as megabytes.

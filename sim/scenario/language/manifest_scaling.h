@@ -16,7 +16,7 @@ void read_scaling_policies(ManifestNotes& notes, const ManifestPosition& rules, 
 // Whether the autoscaler has any target so far.
 bool has_scaling_target(const ManifestNotes& notes);
 
-// A quantity of Kubernetes as the setting with this declared path takes it. Other values stay as they are.
-std::string declared_quantity(std::string_view path, const std::string& text);
+// The value as the declared setting at this position takes it.
+std::string declared_quantity(ManifestNotes& notes, const ManifestPosition& position, const YamlNode& value);
 
 }  // namespace orrery

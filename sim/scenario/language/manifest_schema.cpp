@@ -13,36 +13,52 @@ namespace {
 
 struct SchemaRow {
   std::string_view type;
-  std::string_view fields;                 // "key", or "key:Type" if the content is read
+  std::string_view fields;                 // "key", or "key:Type" if the content is read or checked
   std::string_view required = {};          // always
   std::string_view required_in_full = {};  // only in a complete object
 };
 
 constexpr SchemaRow kSchemaRows[] = {
     {"List", "apiVersion kind metadata items"},
-    {"Deployment", "apiVersion kind metadata spec:DeploymentSpec status"},
+    {"ObjectMeta",
+     "name generateName namespace selfLink uid resourceVersion generation creationTimestamp deletionTimestamp "
+     "deletionGracePeriodSeconds labels annotations ownerReferences finalizers managedFields"},
+    {"LabelSelector", "matchLabels matchExpressions"},
+    {"Deployment", "apiVersion kind metadata:ObjectMeta spec:DeploymentSpec status"},
     {"DeploymentSpec",
-     "replicas selector template:PodTemplateSpec strategy:DeploymentStrategy minReadySeconds revisionHistoryLimit "
-     "paused progressDeadlineSeconds",
+     "replicas selector:LabelSelector template:PodTemplateSpec strategy:DeploymentStrategy minReadySeconds "
+     "revisionHistoryLimit paused progressDeadlineSeconds",
      "", "selector template"},
+    {"StatefulSet", "apiVersion kind metadata:ObjectMeta spec:StatefulSetSpec status"},
+    {"StatefulSetSpec",
+     "replicas selector:LabelSelector template:PodTemplateSpec volumeClaimTemplates serviceName podManagementPolicy "
+     "updateStrategy:StatefulSetUpdateStrategy revisionHistoryLimit minReadySeconds "
+     "persistentVolumeClaimRetentionPolicy ordinals",
+     "", "selector template"},
+    {"StatefulSetUpdateStrategy", "type rollingUpdate:RollingUpdateStatefulSetStrategy"},
+    {"RollingUpdateStatefulSetStrategy", "partition maxUnavailable"},
     {"DeploymentStrategy", "type rollingUpdate:RollingUpdateDeployment"},
     {"RollingUpdateDeployment", "maxUnavailable maxSurge"},
-    {"PodTemplateSpec", "metadata spec:PodSpec", "", "metadata spec"},
+    {"PodTemplateSpec", "metadata:ObjectMeta spec:PodSpec", "", "metadata spec"},
     {"PodSpec",
      "volumes initContainers:Container containers:Container ephemeralContainers restartPolicy "
      "terminationGracePeriodSeconds activeDeadlineSeconds dnsPolicy nodeSelector serviceAccountName serviceAccount "
      "automountServiceAccountToken nodeName hostNetwork hostPID hostIPC shareProcessNamespace securityContext "
-     "imagePullSecrets hostname subdomain affinity schedulerName tolerations hostAliases priorityClassName priority "
-     "dnsConfig readinessGates runtimeClassName enableServiceLinks preemptionPolicy overhead "
+     "imagePullSecrets hostname subdomain affinity schedulerName tolerations:Toleration hostAliases priorityClassName "
+     "priority dnsConfig readinessGates runtimeClassName enableServiceLinks preemptionPolicy overhead "
      "topologySpreadConstraints setHostnameAsFQDN os hostUsers schedulingGates resourceClaims "
      "resources:ResourceRequirements hostnameOverride",
      "", "containers"},
     {"Container",
-     "name image command args workingDir ports envFrom env resources:ResourceRequirements resizePolicy restartPolicy "
-     "restartPolicyRules volumeMounts volumeDevices livenessProbe:Probe readinessProbe:Probe startupProbe:Probe "
-     "lifecycle:Lifecycle terminationMessagePath terminationMessagePolicy imagePullPolicy securityContext stdin "
-     "stdinOnce tty",
+     "name image command args workingDir ports:ContainerPort envFrom env:EnvVar resources:ResourceRequirements "
+     "resizePolicy restartPolicy restartPolicyRules volumeMounts:VolumeMount volumeDevices livenessProbe:Probe "
+     "readinessProbe:Probe startupProbe:Probe lifecycle:Lifecycle terminationMessagePath terminationMessagePolicy "
+     "imagePullPolicy securityContext stdin stdinOnce tty",
      "", "name image"},
+    {"ContainerPort", "name hostPort containerPort protocol hostIP", "containerPort"},
+    {"EnvVar", "name value valueFrom", "name"},
+    {"VolumeMount", "name readOnly recursiveReadOnly mountPath subPath mountPropagation subPathExpr", "name mountPath"},
+    {"Toleration", "key operator value effect tolerationSeconds"},
     {"ResourceRequirements", "limits:ResourceList requests:ResourceList claims"},
     {"ResourceList", "cpu memory ephemeral-storage"},
     {"Probe",
@@ -55,13 +71,16 @@ constexpr SchemaRow kSchemaRows[] = {
     {"Lifecycle", "postStart:LifecycleHandler preStop:LifecycleHandler stopSignal"},
     {"LifecycleHandler", "exec:ExecAction httpGet:HTTPGetAction tcpSocket:TCPSocketAction sleep:SleepAction"},
     {"SleepAction", "seconds"},
-    {"HorizontalPodAutoscaler", "apiVersion kind metadata spec:HorizontalPodAutoscalerSpec status"},
+    {"HorizontalPodAutoscaler", "apiVersion kind metadata:ObjectMeta spec:HorizontalPodAutoscalerSpec status"},
     {"HorizontalPodAutoscalerSpec",
-     "scaleTargetRef minReplicas maxReplicas metrics:MetricSpec behavior:HorizontalPodAutoscalerBehavior", "",
+     "scaleTargetRef:ObjectReference minReplicas maxReplicas metrics:MetricSpec "
+     "behavior:HorizontalPodAutoscalerBehavior",
+     "", "scaleTargetRef maxReplicas"},
+    {"HorizontalPodAutoscaler/v1", "apiVersion kind metadata:ObjectMeta spec:HorizontalPodAutoscalerSpec/v1 status"},
+    {"HorizontalPodAutoscalerSpec/v1",
+     "scaleTargetRef:ObjectReference minReplicas maxReplicas targetCPUUtilizationPercentage", "",
      "scaleTargetRef maxReplicas"},
-    {"HorizontalPodAutoscaler/v1", "apiVersion kind metadata spec:HorizontalPodAutoscalerSpec/v1 status"},
-    {"HorizontalPodAutoscalerSpec/v1", "scaleTargetRef minReplicas maxReplicas targetCPUUtilizationPercentage", "",
-     "scaleTargetRef maxReplicas"},
+    {"ObjectReference", "apiVersion kind name", "", "kind name"},
     {"MetricSpec",
      "type resource:ResourceMetricSource containerResource:ContainerResourceMetricSource object pods external", "type"},
     {"ResourceMetricSource", "name target:MetricTarget", "target"},
@@ -112,7 +131,7 @@ ManifestType ManifestType::of_object(const YamlNode& map) {
   type.is_complete_ = true;
   if (kind == "HorizontalPodAutoscaler" && text_at(map, "apiVersion") == "autoscaling/v1")
     type.names_ = {"HorizontalPodAutoscaler/v1"};
-  for (const std::string_view name : {"List", "Deployment", "HorizontalPodAutoscaler"})
+  for (const std::string_view name : {"List", "Deployment", "StatefulSet", "HorizontalPodAutoscaler"})
     if (kind == name && type.names_.empty()) type.names_ = {name};
   if (!type.names_.empty()) return type;
   type.is_complete_ = false;
@@ -128,6 +147,7 @@ ManifestType ManifestType::below(std::string_view key) const {
   // The `spec` of a short form may be that of any object.
   const bool is_known = has(key) && !(key == "spec" && has("containers"));
   for (const std::string_view name : is_known ? names_ : manifest_types_with(key)) {
+    if (!is_known && name.starts_with("StatefulSet")) continue;  // it has no short form
     const auto& fields = schema_type(name).fields;
     const auto field = fields.find(key);
     if (field != fields.end() && !field->second.empty() && std::ranges::count(inner.names_, field->second) == 0)

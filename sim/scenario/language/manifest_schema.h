@@ -1,4 +1,4 @@
-// The keys that Kubernetes 1.34 allows at each place of a Deployment and a HorizontalPodAutoscaler.
+// The keys that Kubernetes 1.34 allows at each place of a Deployment, a StatefulSet and a HorizontalPodAutoscaler.
 #pragma once
 
 #include <string_view>
@@ -9,7 +9,7 @@
 namespace orrery {
 
 // The types of Kubernetes that a map may have. A short form leaves out wrappers such as `spec`, so it has several.
-// Below a key whose content is not read, such as `env`, there is none.
+// Below a key whose content is not checked, such as `volumes`, there is none.
 class ManifestType {
  public:
   ManifestType() = default;

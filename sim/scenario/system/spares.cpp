@@ -44,6 +44,7 @@ std::string obstacle_to_growth(const Pod& pod, const SystemGraph& graph) {
 
 // A terminating instance does not count against max_surge, so all old instances can exist next to all new ones.
 int spares_needed(const Group& group) {
+  if (deployment::is_stateful_set(group.values) && !group.values.has("deployment.autoscale")) return 0;
   std::int64_t most = group.count;
   if (group.values.has("deployment.autoscale")) most = std::max(most, group.values.integer("deployment.autoscale.max"));
   return static_cast<int>(2 * most) - group.count;

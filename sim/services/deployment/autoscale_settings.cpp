@@ -24,6 +24,10 @@ constexpr std::string_view kFurtherLimitsHelp =
 
 std::string autoscale_path(std::string_view key) { return fmt::format("deployment.autoscale.{}", key); }
 
+std::string measured_path(ScalingTarget::Metric metric) {
+  return autoscale_path(metric == ScalingTarget::Metric::cpu ? "cpu_of" : "memory_of");
+}
+
 std::vector<ScalingTarget> read_scaling_targets(const ParameterValues& values) {
   using enum ScalingTarget::Metric;
   constexpr double kDefaultShare = 0.8;
@@ -39,7 +43,9 @@ std::vector<ScalingTarget> read_scaling_targets(const ParameterValues& values) {
     targets.push_back({memory, static_cast<std::int64_t>(values.size(path)), true});
   if (values.has("deployment.autoscale.workers")) add(workers, values.number("deployment.autoscale.workers"));
   if (values.has("deployment.autoscale.lag")) targets.push_back({lag, values.integer("deployment.autoscale.lag")});
-  if (targets.empty()) add(resource_spec(values).cpu_request > 0 ? cpu : workers, kDefaultShare);
+  const bool follows_cpu =
+      resource_spec(values).cpu_request > 0 || values.word("deployment.autoscale.cpu_of") != kItself;
+  if (targets.empty()) add(follows_cpu ? cpu : workers, kDefaultShare);
   return targets;
 }
 
@@ -86,9 +92,10 @@ ScalingRules read_scaling_rules(const ParameterValues& values, std::string_view 
   return rules;
 }
 
-// For a target of cpu or memory. A container that lacks a request only leaves a whole pod without the metric.
-const char* container_misfit(const GroupSpec& container, const ScalingTarget& target) {
-  const bool lacks_request = target.is_relative_to_request() && requested_amount(container.values, target.metric) == 0;
+// For a target of cpu or memory. As in Kubernetes, a named container or pod that lacks a request only has no metric.
+const char* container_misfit(const GroupSpec& container, const ScalingTarget& target, bool is_named) {
+  const bool lacks_request =
+      !is_named && target.is_relative_to_request() && requested_amount(container.values, target.metric) == 0;
   if (target.metric == ScalingTarget::Metric::cpu) {
     if (!container.kind->uses.service_time) return ".cpu: this kind has no service time, so it uses no CPU";
     if (!lacks_request) return nullptr;
@@ -106,7 +113,7 @@ const char* scaling_target_misfit(const GroupSpec& group, const ScalingTarget& t
     case ScalingTarget::Metric::cpu:
     case ScalingTarget::Metric::memory:
       if (const auto measured = measured_groups(group, target.metric); !measured.empty())
-        return container_misfit(*measured.front(), target);
+        return container_misfit(*measured.front(), target, group.values.word(measured_path(target.metric)) != kItself);
       return target.metric == ScalingTarget::Metric::cpu
                  ? ".cpu_of: expected `itself`, `pod`, or a group beside it that has a `deployment`"
                  : ".memory_of: expected `itself`, `pod`, or a group beside it that has a `deployment`";
@@ -129,7 +136,7 @@ std::span<const Parameter> autoscale_settings() {
   static constexpr Parameter kRows[] = {
       {"deployment.autoscale", ParameterType::section, "none", "",
        "Adjusts the number of instances to a target, like a HorizontalPodAutoscaler. The default target is cpu: 80% if "
-       "the group has a CPU request, and otherwise workers: 80%"},
+       "the group has a CPU request or `cpu_of`, and otherwise workers: 80%"},
       {"deployment.autoscale.min", ParameterType::integer, "1", "1..1000", "Smallest number of instances"},
       {"deployment.autoscale.max", ParameterType::integer, "10", "1..1000", "Largest number of instances"},
       {"deployment.autoscale.cpu", ParameterType::ratio, "none", "1%..10000%",
@@ -208,7 +215,7 @@ AutoscaleSettings read_autoscale_settings(const ParameterValues& values) {
 
 // A group that shares the application's process is part of the application's figures.
 std::vector<const GroupSpec*> measured_groups(const GroupSpec& group, ScalingTarget::Metric metric) {
-  const std::string path = autoscale_path(metric == ScalingTarget::Metric::cpu ? "cpu_of" : "memory_of");
+  const std::string path = measured_path(metric);
   const bool is_resource = metric == ScalingTarget::Metric::cpu || metric == ScalingTarget::Metric::memory;
   if (!is_resource || group.values.word(path) == kItself) return {&group};
   const auto is_named = [&](const GroupSpec& one) {

@@ -24,6 +24,8 @@ void add_settings(NodeKind& kind) {
   kind.parameters = &extended.emplace_back(std::move(list));
   kind.conditions.push_back({"deployment.resources.cpu_period", "deployment.resources.limits.cpu"});
   kind.conditions.push_back({"deployment.resources.limits.memory", "a process with deployment.memory"});
+  kind.conditions.push_back({"deployment.rolling_update.max_surge deployment.rolling_update.max_unavailable",
+                             "deployment.rolling_update.strategy: rolling"});
   kind.conditions.push_back({"deployment.listen_queue",
                              "deployment.liveness_probe.type: tcp or deployment.readiness_probe.type: tcp or "
                              "deployment.startup_probe.type: tcp"});

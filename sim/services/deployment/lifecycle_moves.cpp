@@ -10,6 +10,7 @@
 #include "scenario/language/settings.h"
 #include "services/deployment/deployment_settings.h"
 #include "services/deployment/resource_settings.h"
+#include "services/deployment/rollout_settings.h"
 #include "services/server/probe_handlers.h"
 
 namespace orrery::moves {
@@ -150,8 +151,12 @@ std::vector<Change> with_tested_version(Draft draft, const Site& site) {
 std::vector<Change> careful_rollout_changes(const Site& site) {
   const GroupSpec& group = site.group;
   const ParameterValues& values = group.values;
-  if (!is_supervised(values) || application_of(site) != nullptr || group.spares == 0) return {};
+  if (!is_supervised(values) || application_of(site) != nullptr || group.spares == 0 ||
+      deployment::is_stateful_set(values))
+    return {};
   Draft draft(site);
+  if (deployment::strategy(values) == deployment::Strategy::recreate)
+    draft.set(group, "deployment.rolling_update.strategy", "rolling");
   draft.set(group, "deployment.rolling_update.max_unavailable", "0");
   draft.set(group, "deployment.rolling_update.max_surge", "1");
   const bool is_new = !draft.is_empty();

@@ -11,7 +11,9 @@ namespace orrery::deployment {
 namespace {
 
 constexpr std::string_view kMaxSurge = "deployment.rolling_update.max_surge",
-                           kMaxUnavailable = "deployment.rolling_update.max_unavailable";
+                           kMaxUnavailable = "deployment.rolling_update.max_unavailable",
+                           kStrategy = "deployment.rolling_update.strategy";
+constexpr std::string_view kStrategies = "rolling|recreate|stateful-set|parallel-stateful-set";  // as in Strategy
 
 // `sections` are separated by spaces.
 bool is_within_any(std::string_view path, std::string_view sections) {
@@ -26,6 +28,9 @@ std::span<const Parameter> rollout_settings() {
   static constexpr Parameter kRows[] = {
       {"deployment.rolling_update", ParameterType::section, "none", "",
        "Pace at which the fault `rolling-update` replaces instances"},
+      {kStrategy, ParameterType::choice, "rolling", kStrategies,
+       "`recreate` ends all old instances first. A StatefulSet replaces one at a time in place, and unless it is "
+       "parallel, also scales in that way"},
       {kMaxSurge, ParameterType::count_or_percent, "25%", "0..1000",
        "Instances that may exist beyond the wanted number. A percentage is rounded up"},
       {kMaxUnavailable, ParameterType::count_or_percent, "25%", "0..1000",
@@ -52,9 +57,15 @@ std::string rollout_misfit(const GroupSpec& group) {
   return {};
 }
 
+Strategy strategy(const ParameterValues& values) {
+  const std::vector<std::string_view> names = parts_between(kStrategies, "|");
+  return static_cast<Strategy>(std::ranges::find(names, values.word(kStrategy)) - names.begin());
+}
+
 // After ResolveFenceposts in Kubernetes' deployment_util.go.
 RolloutBounds rollout_bounds(const ParameterValues& values, int replicas) {
   if (replicas == 0) return {};
+  if (strategy(values) != Strategy::rolling) return {replicas, replicas, is_stateful_set(values) ? replicas - 1 : 0};
   const auto surge = static_cast<int>(values.count_of(kMaxSurge, replicas, ParameterValues::Rounding::up));
   auto unavailable = static_cast<int>(values.count_of(kMaxUnavailable, replicas, ParameterValues::Rounding::down));
   if (surge == 0 && unavailable == 0) unavailable = 1;  // or else no step would be possible

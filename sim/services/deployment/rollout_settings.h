@@ -1,6 +1,7 @@
 // The section `deployment.rolling_update`, and the settings that a new version can change.
 #pragma once
 
+#include <cstdint>
 #include <string_view>
 
 #include "core/parameters.h"
@@ -14,7 +15,11 @@ struct RolloutBounds {
   int available_min = 0;
 };
 
+enum class Strategy : std::uint8_t { rolling, recreate, stateful_set, parallel_stateful_set };
+
 // These take the values of a supervised group.
+Strategy strategy(const ParameterValues& values);
+inline bool is_stateful_set(const ParameterValues& values) { return strategy(values) >= Strategy::stateful_set; }
 RolloutBounds rollout_bounds(const ParameterValues& values, int replicas);
 // The time from ready to available, which includes the wait at a readiness gate.
 Duration min_ready(const ParameterValues& values);

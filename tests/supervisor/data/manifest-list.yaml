@@ -7,6 +7,7 @@ system:
   web:
     kind: service
     service_time: 150ms
+    left_out: [exec, initContainers, preStop]
     deployment:
       memory: { base: 100Mi }
       apiVersion: v1
