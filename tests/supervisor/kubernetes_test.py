@@ -2,6 +2,7 @@
 
 tests/measured compares the same rules with a running Kubernetes.
 """
+import json
 import unittest
 from typing import Any
 
@@ -22,6 +23,23 @@ class KubeletDelay(SupervisedRuns):
         runs = [self.json("run", self.scenario({"web": web}, fault(1, "kill")))["runs"][0]["fingerprint"]
                 for web in ({"kind": "service", "deployment": {}}, real(), service())]
         self.assertEqual([run == runs[0] for run in runs], [True, True, False])
+
+    def test_a_challenge_has_the_same_delay(self) -> None:
+        """The restart takes 0.3 s, which meets the goal only if the supervisor notices the exit at once."""
+        goal = {"label": "Served", "metric": "success_rate", "of": "user", "at_least": "97%"}
+        stage = {"id": "kill", "title": "A kill", "points": 100, "seeds": "1..5", "faults": [fault(5, "kill")]}
+        part = {"id": "fast", "name": "Fast", "help": "Faster", "price": 1, "at": ["web"],
+                "set": {"system.web.deployment.start_time": "100ms"}}
+        for delay, code in ({}, 1), ({"sync_period": "0s"}, 0):
+            web = {"kind": "service", "deployment": {"start_time": "300ms", "endpoint_delay": "0s", **delay}}
+            start = {"run_for": "20s", "system": {"user": USER, "web": web}}
+            self.write("challenge.yaml", json.dumps({
+                "orrery-challenge": 1, "title": "Restart", "minutes": 5, "brief": "Serve.", "start": start, "budget": 1,
+                "best_price": 1, "parts": [part], "goals": [goal], "stages": [stage], "hints": ["Start faster."],
+                "explanation": "A fast start helps."}))
+            self.write("design.yaml", json.dumps({"orrery": 1, "title": "Restart", **start}))
+            self.orrery("grade", "challenge.yaml", "design.yaml", "--jobs=1", "--no-shrink", f"--out={code}",
+                        codes=(code,))
 
     def test_a_new_process_is_probed_at_two_listings_and_then_in_each_period(self) -> None:
         noticed = self.time_until_ready()
@@ -106,6 +124,47 @@ class TerminatingPods(SupervisedRuns):
         self.assertEqual(self.successes(7), 1)
 
 
+class Strategies(SupervisedRuns):
+    def roll(self, strategy: str, *faults: Settings, kind: Settings | None = None, **deployment: Any) -> None:
+        web = service(start_time="2s", pre_stop="3s", readiness_probe=FAST, rolling_update={"strategy": strategy},
+                      **deployment)
+        user = USER | ({"mix": {"get": "100%"}} if kind else {})
+        self.simulate({"user": user, "web": web | {"count": 3, **(kind or {})}}, *faults, seconds=40)
+
+    def created(self) -> list[tuple[str, float]]:
+        return list(self.sql("run.orrery", "SELECT node, round(seconds) FROM log WHERE name = 'instance_created'"))
+
+    def test_recreate_ends_all_old_instances_before_it_creates_one(self) -> None:
+        for kind in {}, {"data": "key-value"}:
+            self.roll("recreate", fault(5, "rolling-update"), kind=kind)
+            self.assertEqual(self.times("instance_terminating", "web-%"), [5] * 3)
+            self.assertEqual([time for _, time in self.created()], [8] * 3)
+            self.assertEqual([self.successes(0, 7.9), self.successes(8.1, 10), self.successes(12)], [1, 0, 1])
+
+    def test_recreate_waits_for_an_instance_on_a_failed_machine(self) -> None:
+        self.roll("recreate", fault(4, "crash", "web-2", lasts=16), fault(5, "rolling-update"))
+        self.assertEqual([time for _, time in self.created()], [20] * 3)
+
+    def test_a_stateful_set_replaces_one_instance_at_a_time_from_the_last(self) -> None:
+        for strategy in "stateful-set", "parallel-stateful-set":
+            self.roll(strategy, fault(5, "rolling-update"))
+            self.assertEqual(self.created(), [("web-3", 8), ("web-2", 13), ("web-1", 18)])
+
+    def test_a_bad_version_blocks_the_rollback_of_an_ordered_stateful_set(self) -> None:
+        faults = fault(5, "rolling-update", set={"deployment.start_time": "1h"}), fault(15, "rollout-undo")
+        for strategy, replaced in ("stateful-set", 1), ("parallel-stateful-set", 2):
+            self.roll(strategy, *faults)
+            self.assertEqual([node for node, _ in self.created()], ["web-3"] * replaced)
+
+    def test_only_an_ordered_stateful_set_scales_one_instance_at_a_time(self) -> None:
+        for strategy, step in ("stateful-set", 1), ("parallel-stateful-set", 0):
+            self.roll(strategy, autoscale={"min": 5})
+            self.assertEqual(self.created(), [("web-4", 0), ("web-5", 2 * step)])
+            self.roll(strategy, autoscale={"max": 1})
+            self.assertEqual([self.times("instance_terminating", f"web-{n}") for n in (1, 2, 3)],
+                             [[], [3 * step], [0]])
+
+
 class MetricsOfPods(SupervisedRuns):
     def pod(self, autoscale: Settings, sidecar: Settings | None = None) -> str:
         """The application uses 95% of its request, and its sidecar nearly nothing."""
@@ -115,7 +174,7 @@ class MetricsOfPods(SupervisedRuns):
             "proxy": {"kind": "service", "beside": "web", "service_time": "0.05ms",
                       "calls": {"web": {"balance": "own", "timeout": "1s"}},
                       "deployment": requests if sidecar is None else sidecar},
-            "web": service(autoscale={"min": 2, "period": "2s", **autoscale}, **requests) | {
+            "web": service(autoscale={"min": 2, "period": "2s", "metric_age": "0s", **autoscale}, **requests) | {
                 "count": 2, "service_time": "5ms"}}, seconds=5)
 
     def size(self, file: str) -> float:

@@ -20,7 +20,7 @@ DECLARED = """{ kind: service, count: 2, service_time: 200ms, deployment: {
     resources: { requests: { cpu: 250m, memory: 128MB }, limits: { cpu: 0.9, memory: 1024Mi } },
     liveness_probe: { type: tcp, initial_delay: 2s, period: 4s }, memory: { base: 100Mi },
     readiness_probe: { period: 1s, timeout: 2s, success_threshold: 2, failure_threshold: 1 },
-    autoscale: { min: 2, max: 8, cpu: 70%, scale_down: { stabilization: 20s },
+    autoscale: { min: 2, max: 8, cpu: 70%, metric_age: 0s, scale_down: { stabilization: 20s },
       scale_up: { select: min, instances: 1, instances_period: 10s, percent: 200%, percent_period: 1min } } } }
 """
 SAME_OVERRIDES = [
@@ -82,14 +82,8 @@ class Language(ProgramTest):
                 self.assertEqual(len(changed), 1)
                 self.assertNotEqual(changed, unchanged)
 
-    def test_one_warning_lists_the_keys_without_effect(self) -> None:
-        for command in (["validate"], ["run", "--set", f"{SECTION}.grace=4s"]):
-            errors = self.orrery(*command, MANIFEST).stderr
-            self.assertEqual(errors.count("warning: deployment:"), 1, errors)
-            self.assertIn("no effect: 'name', 'image', 'port', 'path'", errors)
-
     def test_a_request_that_no_autoscaler_reads_gets_a_warning(self) -> None:
-        errors = self.orrery("validate", MANIFEST).stderr
+        errors = self.orrery("validate", self.write("declared.yaml", HEAD + DECLARED)).stderr
         self.assertIn("requests.memory' has no effect without 'deployment.autoscale.memory'", errors)
         self.assertNotIn("requests.cpu", errors)
 

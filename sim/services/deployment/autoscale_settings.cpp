@@ -1,5 +1,6 @@
 #include "services/deployment/autoscale_settings.h"
 
+#include <algorithm>
 #include <cmath>
 #include <optional>
 
@@ -23,6 +24,10 @@ constexpr std::string_view kFurtherLimitsHelp =
 
 std::string autoscale_path(std::string_view key) { return fmt::format("deployment.autoscale.{}", key); }
 
+std::string measured_path(ScalingTarget::Metric metric) {
+  return autoscale_path(metric == ScalingTarget::Metric::cpu ? "cpu_of" : "memory_of");
+}
+
 std::vector<ScalingTarget> read_scaling_targets(const ParameterValues& values) {
   using enum ScalingTarget::Metric;
   constexpr double kDefaultShare = 0.8;
@@ -38,8 +43,17 @@ std::vector<ScalingTarget> read_scaling_targets(const ParameterValues& values) {
     targets.push_back({memory, static_cast<std::int64_t>(values.size(path)), true});
   if (values.has("deployment.autoscale.workers")) add(workers, values.number("deployment.autoscale.workers"));
   if (values.has("deployment.autoscale.lag")) targets.push_back({lag, values.integer("deployment.autoscale.lag")});
-  if (targets.empty()) add(resource_spec(values).cpu_request > 0 ? cpu : workers, kDefaultShare);
+  const bool follows_cpu =
+      resource_spec(values).cpu_request > 0 || values.word("deployment.autoscale.cpu_of") != kItself;
+  if (targets.empty()) add(follows_cpu ? cpu : workers, kDefaultShare);
   return targets;
+}
+
+// metrics-server asks the kubelets every 15 s, and they sample about as often. Each of the two adds half of that time
+// on average. KEDA asks the broker when the autoscaler decides.
+Duration usual_metric_age(const std::vector<ScalingTarget>& targets, Duration period) {
+  const bool has_only_lag = targets.size() == 1 && targets.front().metric == ScalingTarget::Metric::lag;
+  return has_only_lag ? Duration() : std::min(period, Duration::seconds(15));
 }
 
 // Nothing if the text is not like "10 per 1min, 200% per 5min", with the ranges of the other limits.
@@ -78,9 +92,10 @@ ScalingRules read_scaling_rules(const ParameterValues& values, std::string_view 
   return rules;
 }
 
-// For a target of cpu or memory. A container that lacks a request only leaves a whole pod without the metric.
-const char* container_misfit(const GroupSpec& container, const ScalingTarget& target) {
-  const bool lacks_request = target.is_relative_to_request() && requested_amount(container.values, target.metric) == 0;
+// For a target of cpu or memory. As in Kubernetes, a named container or pod that lacks a request only has no metric.
+const char* container_misfit(const GroupSpec& container, const ScalingTarget& target, bool is_named) {
+  const bool lacks_request =
+      !is_named && target.is_relative_to_request() && requested_amount(container.values, target.metric) == 0;
   if (target.metric == ScalingTarget::Metric::cpu) {
     if (!container.kind->uses.service_time) return ".cpu: this kind has no service time, so it uses no CPU";
     if (!lacks_request) return nullptr;
@@ -98,7 +113,7 @@ const char* scaling_target_misfit(const GroupSpec& group, const ScalingTarget& t
     case ScalingTarget::Metric::cpu:
     case ScalingTarget::Metric::memory:
       if (const auto measured = measured_groups(group, target.metric); !measured.empty())
-        return container_misfit(*measured.front(), target);
+        return container_misfit(*measured.front(), target, group.values.word(measured_path(target.metric)) != kItself);
       return target.metric == ScalingTarget::Metric::cpu
                  ? ".cpu_of: expected `itself`, `pod`, or a group beside it that has a `deployment`"
                  : ".memory_of: expected `itself`, `pod`, or a group beside it that has a `deployment`";
@@ -121,7 +136,7 @@ std::span<const Parameter> autoscale_settings() {
   static constexpr Parameter kRows[] = {
       {"deployment.autoscale", ParameterType::section, "none", "",
        "Adjusts the number of instances to a target, like a HorizontalPodAutoscaler. The default target is cpu: 80% if "
-       "the group has a CPU request, and otherwise workers: 80%"},
+       "the group has a CPU request or `cpu_of`, and otherwise workers: 80%"},
       {"deployment.autoscale.min", ParameterType::integer, "1", "1..1000", "Smallest number of instances"},
       {"deployment.autoscale.max", ParameterType::integer, "10", "1..1000", "Largest number of instances"},
       {"deployment.autoscale.cpu", ParameterType::ratio, "none", "1%..10000%",
@@ -141,8 +156,8 @@ std::span<const Parameter> autoscale_settings() {
       {"deployment.autoscale.period", ParameterType::duration, "15s", "100ms..24h", "Time between two decisions"},
       {"deployment.autoscale.metric_window", ParameterType::duration, "none", "10ms..1h",
        "Time over which CPU use and busy workers are averaged. If unset, it equals `period`"},
-      {"deployment.autoscale.metric_age", ParameterType::duration, "0s", "0s..1h",
-       "Time from a measurement to the decision that uses it"},
+      {"deployment.autoscale.metric_age", ParameterType::duration, "none", "0s..1h",
+       "Time from a measurement to the decision that uses it. Without it, 15s or a shorter `period`, and 0s for `lag`"},
       {"deployment.autoscale.tolerance", ParameterType::percent, "10%", "",
        "Deviation from the target that causes no change"},
       {"deployment.autoscale.scale_up", ParameterType::section, "none", "",
@@ -181,21 +196,26 @@ std::span<const Parameter> autoscale_settings() {
 
 AutoscaleSettings read_autoscale_settings(const ParameterValues& values) {
   const bool has_window = values.has("deployment.autoscale.metric_window");
-  return {.min = static_cast<int>(values.integer("deployment.autoscale.min")),
-          .max = static_cast<int>(values.integer("deployment.autoscale.max")),
-          .targets = read_scaling_targets(values),
-          .tolerance = values.number("deployment.autoscale.tolerance"),
-          .period = values.duration("deployment.autoscale.period"),
-          .metric_window = values.duration(autoscale_path(has_window ? "metric_window" : "period")),
-          .metric_age = values.duration("deployment.autoscale.metric_age"),
-          .up = read_scaling_rules(values, "scale_up"),
-          .down = read_scaling_rules(values, "scale_down"),
-          .has_behavior = values.has("deployment.autoscale.scale_up") || values.has("deployment.autoscale.scale_down")};
+  const bool has_age = values.has("deployment.autoscale.metric_age");
+  const std::vector<ScalingTarget> targets = read_scaling_targets(values);
+  const Duration period = values.duration("deployment.autoscale.period");
+  return {
+      .min = static_cast<int>(values.integer("deployment.autoscale.min")),
+      .max = static_cast<int>(values.integer("deployment.autoscale.max")),
+      .targets = targets,
+      .tolerance = values.number("deployment.autoscale.tolerance"),
+      .period = period,
+      .metric_window = values.duration(autoscale_path(has_window ? "metric_window" : "period")),
+      .metric_age = has_age ? values.duration("deployment.autoscale.metric_age") : usual_metric_age(targets, period),
+      .is_lag_current = !has_age,
+      .up = read_scaling_rules(values, "scale_up"),
+      .down = read_scaling_rules(values, "scale_down"),
+      .has_behavior = values.has("deployment.autoscale.scale_up") || values.has("deployment.autoscale.scale_down")};
 }
 
 // A group that shares the application's process is part of the application's figures.
 std::vector<const GroupSpec*> measured_groups(const GroupSpec& group, ScalingTarget::Metric metric) {
-  const std::string path = autoscale_path(metric == ScalingTarget::Metric::cpu ? "cpu_of" : "memory_of");
+  const std::string path = measured_path(metric);
   const bool is_resource = metric == ScalingTarget::Metric::cpu || metric == ScalingTarget::Metric::memory;
   if (!is_resource || group.values.word(path) == kItself) return {&group};
   const auto is_named = [&](const GroupSpec& one) {
