@@ -50,6 +50,7 @@ Preset kafka_broker() {
       "An Apache Kafka 4.1 broker on Linux, which writes its page cache back after 30s",
       {{"num.partitions", "1", "", "partitions"},
        {"default.replication.factor", "1", "", "replication_factor"},
+       {"offsets.topic.replication.factor", "3", "", "offsets_replication"},
        {"min.insync.replicas", "1", "", "min_in_sync", integer, "1.."},
        {"unclean.leader.election.enable", "false", "", "unclean_election"},
        {"retention.ms", "168h", "ms", "retention", duration, "0ms.. -1=unlimited"},
@@ -69,8 +70,7 @@ Preset kafka_broker() {
        {"log.flush.interval.ms", "30s", "ms", "", duration, "0ms.."},
        also_named("log.retention.bytes", without_effect("retention.bytes", "only retention by age is modelled")),
        also_named("log.cleanup.policy",
-                  without_effect("cleanup.policy", "old messages are always deleted, and never compacted")),
-       without_effect("offsets.topic.replication.factor", "the offsets are replicated like the topics")},
+                  without_effect("cleanup.policy", "old messages are always deleted, and never compacted"))},
       {{"min_in_sync", "min.insync.replicas",
         [](Product product) {
           return std::to_string(
@@ -93,9 +93,7 @@ Preset kafka_broker() {
         [](Product product) { return !product.is_given("log.retention.minutes"); }, "beside"},
        {"log.flush.interval.ms", "'flush.ms' or 'flush'", [](Product product) { return !product.is_given("flush.ms"); },
         "beside"}},
-      {{"log segments, which Kafka deletes only whole and therefore later", "messages_deleted"},
-       {"consumer groups that outlive their coordinator (here their members rejoin)",
-        "crash kill stop restart rolling-restart rolling-update"}}};
+      {{"log segments, which Kafka deletes only whole and therefore later", "messages_deleted"}}};
 }
 
 // Kafka 4.0: ProducerConfig.java, KafkaProducer.configureDeliveryTimeout and ExponentialBackoff.java. Metadata.java

@@ -65,10 +65,9 @@ class Sentences(ProgramTest):
 
 class Timeouts(Sentences):
     def test_a_brokers_session(self):
-        self.assertRegex(self.said(KAFKA, "{ at: 10s, crash: kafka-2, for: 5s }"), r"(?m)took over partitions at 15 s$")
-        # The broker is back just before its session would end.
-        self.assertNotIn("session", self.said(KAFKA, "{ at: 10s, crash: kafka-2, for: 7s }"))
-        self.assertIn("took over partitions at 18 s (session 9s)", self.said(KAFKA, "{ at: 10s, crash: kafka-2 }"))
+        for restart in "", ", for: 5s":
+            said = self.said(KAFKA, f"{{ at: 10s, crash: kafka-2{restart} }}")
+            self.assertIn("took over partitions at 18 s (session 9s)", said)
 
     def test_a_consumers_session(self):
         crash = "{ at: 10s, crash: billing-1 }"

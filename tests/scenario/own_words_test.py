@@ -56,10 +56,10 @@ class OwnWords(ProgramTest):
   a: { kind: service }
   b: { kind: service }""" + MIGRATION + f"  cdc: {{ kind: change-capture<<, {MIRRORED}>> }}")
 
-    def test_only_a_broker_that_needs_the_controller_calls_it(self):
+    def test_a_broker_calls_the_only_controller(self):
         call = ", calls: { boss: { timeout: 500ms, balance: leader } }"
         self.check_derived(KAFKA + f"  log: {{ kind: broker, count: 3, replication_factor: 3<<{call}>> }}")
-        self.check_derived(KAFKA + "  log: { kind: broker<<, calls: none>> }")
+        self.check_derived(KAFKA + f"  log: {{ kind: broker<<{call}>> }}")
 
     def test_a_setting_in_a_section_is_derived(self):
         self.check_derived("""

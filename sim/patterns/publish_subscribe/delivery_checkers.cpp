@@ -131,6 +131,7 @@ void OneOwner::on_batch(const RecordBatch& batch) {
     is_disk_lost_ = is_disk_lost_ || (has_new_disk(record) && !consumers_.position(record.node));
     if (record.kind != RecordKind::event) continue;
     if (record.name == kPartitionTaken.id() && consumers_.position(record.node)) take(record);
+    if (record.name == kCoordinates.id()) generations_.erase(record.node);
     if (!consumers_.position(record.peer)) continue;
     if (record.name == kRebalanceEnded.id()) {
       generations_[record.node] = record.a;
@@ -149,7 +150,8 @@ void OneOwner::take(const Record& taken) {
 }
 
 void OneOwner::commit(const Record& committed) {
-  const std::int64_t generation = generations_[committed.node];
+  // A new coordinator continues the generation in its log, which its first commit reveals.
+  const std::int64_t generation = generations_.try_emplace(committed.node, committed.a).first->second;
   if (committed.a != generation)
     violate(committed, fmt::format("{} commits an offset from generation {} in generation {}",
                                    consumers_.name(committed.peer), committed.a, generation));

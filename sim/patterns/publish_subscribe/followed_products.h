@@ -11,13 +11,14 @@ inline constexpr FollowedProduct kBrokerFollows[] = {
                 "documentation and source for replication, shutdown, the expiry of offsets and the defaults",
      .not_modelled =
          "settings for individual topics; compaction; size-based retention; replica reassignment; compression; quotas; "
-         "the KIP-848 group protocol. One partition holds all offsets and transactions, and consumers rejoin their "
-         "group when its leader changes. Writes reach the disk every second unless `flush` is set"}};
+         "the KIP-848 group protocol. One partition holds all offsets and transactions. Without a controller, it has "
+         "one "
+         "replica, and a restarted broker serves at once. Writes reach the disk every second unless `flush` is set"}};
 
 inline constexpr FollowedProduct kControllerFollows[] = {
     {.product = "Apache Kafka 4.1 in KRaft mode",
      .checked = "documentation and source; not run",
-     .not_modelled = "eligible leader replicas; unclean election as an admin command; fetch-based replication of the "
+     .not_modelled = "unclean election as an admin command; fetch-based replication of the "
                      "metadata log. The controller is a standard Raft group, and acts only when a broker calls it"}};
 
 inline constexpr FollowedProduct kPublisherFollows[] = {

@@ -1,5 +1,5 @@
-// Settings that a scenario may omit because the other groups leave only one choice. A setting is derived only where its
-// absence would be an error, so no valid scenario changes its meaning.
+// Settings that a scenario may omit because the other groups leave only one choice. A setting is derived where its
+// absence would be an error, and a CallerRole::derived_call in any case.
 #pragma once
 
 #include <vector>

@@ -151,7 +151,7 @@ void add_derived_calls(LoadContext& load, const YamlEntry& entry, const std::vec
   const NodeKind& kind = *group.kind;
   if (!kind.caller || !kind.contradiction || entry.value.find("calls") != nullptr) return;
   const std::vector<YamlEntry> calls = derived_calls(entry, *kind.caller, groups);
-  if (calls.empty() || kind.contradiction(group.values).empty()) return;
+  if (calls.empty() || (kind.caller->derived_call.empty() && kind.contradiction(group.values).empty())) return;
   for (const YamlEntry& call : calls) CallReader(load, groups, call, group).read();
 }
 

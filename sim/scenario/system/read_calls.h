@@ -12,7 +12,7 @@ namespace orrery {
 // `fields` are the group's; `groups` are all that the scenario names, the group itself among them. A target must be of
 // a kind that answers requests; one whose kind is not known is not held against the call.
 void read_calls(LoadContext& load, const Fields& fields, const std::vector<const YamlEntry*>& groups, Group& group);
-// Adds the derived calls (derived_settings.h) if the group contradicts itself without any. Its settings must be valid.
+// Adds the derived calls (derived_settings.h) to a group without `calls`. Its settings must be valid.
 void add_derived_calls(LoadContext& load, const YamlEntry& entry, const std::vector<const YamlEntry*>& groups,
                        Group& group);
 

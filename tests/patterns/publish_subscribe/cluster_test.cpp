@@ -15,7 +15,16 @@ constexpr Cluster::Settings kThree{3, 2, 3, Duration::milliseconds(1000), false}
 
 Cluster three_alive(Cluster::Settings settings = kThree) {
   Cluster cluster(settings);
-  for (BrokerPlace broker = 0; broker < 3; ++broker) cluster.begin(broker, at(0));
+  for (BrokerPlace broker = 0; broker < 3; ++broker) cluster.begin(broker, {at(0)}, at(0));
+  return cluster;
+}
+
+// Broker 2 has left the in-sync set first. Brokers 1 and 0 have left it while it was too small to commit.
+Cluster stopped_in_turn() {
+  Cluster::Settings settings = kThree;
+  settings.in_sync_min = 2;
+  Cluster cluster = three_alive(settings);
+  for (const BrokerPlace broker : {2, 1, 0}) cluster.shut_down(broker);
   return cluster;
 }
 
@@ -36,7 +45,7 @@ TEST_CASE("a broker that is silent for its session leads nothing, and the next c
   CHECK(cluster.leadership(0) == Leadership{1, 2, BrokerSet(0b110)});
 }
 
-TEST_CASE("the last copy in sync stays so: its partition waits for it, or loses what it had in an unclean election") {
+TEST_CASE("a partition waits for its last in-sync replica, or loses messages in an unclean election") {
   Cluster::Settings settings = kThree;
   const auto crash_one_by_one = [&] {
     Cluster cluster = three_alive(settings);
@@ -46,17 +55,58 @@ TEST_CASE("the last copy in sync stays so: its partition waits for it, or loses 
     return cluster;
   };
   Cluster clean = crash_one_by_one();
-  CHECK(clean.leadership(0) == Leadership{kNobody, 1, BrokerSet(0b001)});
-  clean.begin(0, at(1300));
+  CHECK(clean.leadership(0) == Leadership{kNobody, 1, {}});
+  clean.begin(0, {at(1300)}, at(1300));
   CHECK(clean.leadership(0) == Leadership{0, 2, BrokerSet(0b001)});
 
   settings.allows_unclean = true;
   CHECK(crash_one_by_one().leadership(0) == Leadership{1, 2, BrokerSet(0b010)});
 }
 
+TEST_CASE("a restarted broker cannot register until its old session has ended, or was shut down") {
+  Cluster cluster = three_alive();
+  CHECK(cluster.begin(0, {at(0)}, at(100)));  // the same process repeats its request
+  CHECK_FALSE(cluster.begin(0, {at(200)}, at(1100)));
+  CHECK(cluster.leadership(0).leader == 0);
+  CHECK(cluster.begin(0, {at(200)}, at(1101)));
+  cluster.shut_down(0);
+  CHECK_FALSE(cluster.begin(0, {at(0)}, at(1102)));
+  CHECK(cluster.begin(0, {at(1103)}, at(1103)));
+}
+
+TEST_CASE("an eligible leader replica is elected only after a clean shutdown") {
+  Cluster cluster = stopped_in_turn();
+  cluster.begin(2, {at(10), at(0)}, at(10));
+  CHECK(cluster.leadership(0).leader == kNobody);
+  SECTION("clean") {
+    cluster.begin(1, {at(20), at(0)}, at(20));
+    CHECK(cluster.leadership(0) == Leadership{1, 2, BrokerSet(0b010)});
+  }
+  SECTION("unclean") {
+    cluster.begin(1, {at(20)}, at(20));
+    CHECK(cluster.leadership(0).leader == kNobody);
+  }
+}
+
+TEST_CASE("after a crash, the last leader is elected only if no eligible replica remains") {
+  Cluster cluster = stopped_in_turn();
+  cluster.begin(0, {at(10)}, at(10));
+  CHECK(cluster.leadership(0).leader == kNobody);
+  const bool is_clean = GENERATE(true, false);
+  cluster.begin(1, {at(20), is_clean ? std::optional(at(0)) : std::nullopt}, at(20));
+  CHECK(cluster.leadership(0).leader == (is_clean ? 1 : 0));
+}
+
+TEST_CASE("sessions expire in the order of their last heartbeats") {
+  Cluster cluster = three_alive();
+  for (const BrokerPlace broker : {0, 1}) cluster.beat(broker, at(500));
+  cluster.begin(1, {at(5000)}, at(5000));
+  CHECK(cluster.leadership(0).leader == 1);
+}
+
 TEST_CASE("a leader of a former epoch does not decide who is in sync") {
   Cluster cluster = three_alive();
-  cluster.begin(0, at(100));
+  cluster.shut_down(0);
   REQUIRE(cluster.leadership(0).epoch == 2);
   CHECK_FALSE(cluster.set_in_sync(0, 1, cluster.partition_epoch(0), BrokerSet(0b001)));
   CHECK(cluster.set_in_sync(0, 2, cluster.partition_epoch(0), BrokerSet(0b010)));

@@ -20,7 +20,7 @@ GroupMember of_generation(std::int32_t number) { return {.topics = {0}, .instanc
 
 // Members 1 and 2, in generation 1 from 100 ms on.
 GroupCoordinator group_of_two(bool is_static = false) {
-  GroupCoordinator group(quick(), 0);
+  GroupCoordinator group(quick());
   for (const MemberId id : {1, 2}) group.join(id, subscriber(is_static ? std::optional(id) : std::nullopt), after(0));
   REQUIRE(group.settle(after(100), kSixPartitions));
   return group;
@@ -29,7 +29,7 @@ GroupCoordinator group_of_two(bool is_static = false) {
 }  // namespace
 
 TEST_CASE("a new group waits for further members, and then shares the partitions out once") {
-  GroupCoordinator group(quick(), 0);
+  GroupCoordinator group(quick());
   group.join(1, subscriber(), after(0));
   CHECK(group.due() == after(100));
   CHECK_FALSE(group.settle(after(50), kSixPartitions));
@@ -72,7 +72,7 @@ TEST_CASE("a repeated join is answered with the generation that it has led to") 
 }
 
 TEST_CASE("a coordinator that has lost its log goes on above the generation of its members") {
-  GroupCoordinator group(quick(), 0);
+  GroupCoordinator group(quick());
   group.join(1, of_generation(7), after(0));
   CHECK(group.may_commit(1, 0) == Answer::unknown_member);
   CHECK(group.settle(after(100), kSixPartitions).value().number == 8);

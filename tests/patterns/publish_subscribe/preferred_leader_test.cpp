@@ -70,21 +70,25 @@ TEST_CASE("without automatic rebalancing, only the admin command restores prefer
   CHECK_FALSE(rig.cluster.elect_preferred());
 }
 
-TEST_CASE("after random failures only in-sync replicas have led, and leadership comes to rest at the preferred ones") {
+TEST_CASE(
+    "after random failures only replicas with all commits have led, and leadership comes to rest at the preferred "
+    "ones") {
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     INFO("seed " << seed);
     RandomStream random(seed, 0);
     ElectionRig rig(Duration::seconds(5));
+    pubsub::BrokerSet complete = rig.running;  // the latest in-sync set that was not empty
     for (int step = 0; step < 50; ++step) {
       if (random.chance(0.3)) rig.running = pubsub::BrokerSet(static_cast<std::uint16_t>(1 + random.below(7)));
       if (random.chance(0.3)) rig.catch_up();
       const pubsub::Leadership before = rig.cluster.leadership(0);
+      if (!before.in_sync.is_empty()) complete = before.in_sync;
       if (random.chance(0.1)) rig.cluster.shut_down(static_cast<pubsub::BrokerPlace>(random.below(3)));
       if (random.chance(0.1)) rig.cluster.elect_preferred();
       rig.run_for(1);
       const pubsub::Leadership after = rig.cluster.leadership(0);
       if (after.leader != before.leader && after.leader != pubsub::kNobody)
-        REQUIRE((before.in_sync.contains(after.leader) && after.epoch > before.epoch));
+        REQUIRE((complete.contains(after.leader) && after.epoch > before.epoch));
     }
     rig.running = pubsub::BrokerSet(0b111);
     rig.run_for(1);

@@ -22,6 +22,7 @@ using namespace pubsub;
 namespace {
 
 constexpr Name kPartitionCount{"partition-count"};
+constexpr Name kCleanShutdown{"clean-shutdown"};  // the start time of the process that wrote it
 constexpr std::int64_t kTotalPartitionsMax = kPartitionsMax - 1;
 constexpr Duration kReconnectBackoff = Duration::milliseconds(100);
 
@@ -58,6 +59,9 @@ const Parameters Broker::parameters{
     {"replication_factor", ParameterType::integer, "1", "1..16",
      "Number of replicas of each partition, including the leader (Kafka's default.replication.factor: 1)",
      against(harms::kLoss | harms::kStalls, "3")},
+    {"offsets_replication", ParameterType::integer, "3", "1..16",
+     "Number of replicas of the committed offsets and of the transactions' state, up to the number of brokers; used "
+     "only with a controller (Kafka's offsets.topic.replication.factor: 3)"},
     {"min_in_sync", ParameterType::integer, "1", "1..16",
      "Minimum number of in-sync (up-to-date) replicas, including the leader, that a partition needs to commit a "
      "message or a consumer's position (Kafka's min.insync.replicas: 1)",
@@ -163,8 +167,9 @@ Broker::Broker(const ParameterValues& values)
                values.duration("session"),
                values.boolean("unclean_election"),
                static_cast<std::int32_t>(topics_.size()),
-               values.boolean("auto_leader_rebalance") ? values.duration("leader_imbalance_check") : Duration::max()},
-      in_sync_min_(static_cast<std::int32_t>(values.integer("min_in_sync"))),
+               values.boolean("auto_leader_rebalance") ? values.duration("leader_imbalance_check") : Duration::max(),
+               values.calls().empty() ? 1 : static_cast<std::int32_t>(values.integer("offsets_replication")),
+               static_cast<std::int32_t>(values.integer("min_in_sync"))},
       lag_max_(values.duration("lag_max")),
       fetch_wait_(values.duration("fetch_wait")),
       heartbeat_(values.duration("heartbeat")),
@@ -179,7 +184,10 @@ Broker::Broker(const ParameterValues& values)
 
 void Broker::on_start(Context& ctx) {
   brokers_ = ctx.peers();
+  cluster_.brokers = static_cast<std::int32_t>(brokers_.size());
   self_ = static_cast<BrokerPlace>(ctx.position());
+  process_.started = ctx.clock();
+  if (const auto* stopped = ctx.storage().read<Instant>(kCleanShutdown)) process_.stopped_cleanly = *stopped;
   last_question_ = last_marker_ = ctx.clock().nanoseconds();
   controller_.start(ctx);
   if (!controller_.empty())
@@ -203,9 +211,16 @@ void Broker::on_restart(Context& ctx) {
 // Kafka's controlled shutdown. The broker accepts no more messages, and the controller moves its partitions to in-sync
 // replicas. It exits once it knows the new leaders and has responded to the requests that waited for replication.
 void Broker::on_stop(Context& ctx) {
-  if (!has_controlled_shutdown_) return;
+  if (!has_controlled_shutdown_) return mark_clean_shutdown(ctx);
   owes_notice_ = true;
   report_to_controller(ctx);
+}
+
+// The disk keeps a prefix of the writes, so the mark survives only with the whole logs.
+void Broker::mark_clean_shutdown(Context& ctx) {
+  if (!ctx.is_stopping() || controller_.empty() || !has_drained() || std::exchange(has_stopped_cleanly_, true)) return;
+  ctx.storage().write(kCleanShutdown, process_.started, sizeof(Instant));
+  ctx.storage().sync();
 }
 
 bool Broker::has_drained() const {
@@ -217,17 +232,16 @@ bool Broker::has_drained() const {
 // New partitions begin with what the disk has kept of them. Without a controller each has one copy, whose broker leads
 // it.
 void Broker::grow(Context& ctx, std::int32_t partitions) {
-  const auto brokers = static_cast<std::int32_t>(brokers_.size());
   while (this->partitions() < partitions) {
     const std::int32_t n = this->partitions();
     PartitionLog& log =
-        partitions_.emplace_back(Replica(self_, brokers, std::min(in_sync_min_, brokers))).replica.log();
+        partitions_.emplace_back(Replica(self_, cluster_.brokers, cluster_.in_sync_min_of(n))).replica.log();
     log.recover(ctx.storage(), log_name(n));
     if (const auto* start = ctx.storage().read<Offset>(log_start_name(n))) {
       log.delete_to(*start);
       partition(n).saved_start = *start;
     }
-    const BrokerPlace first = replica_of(n, 0, brokers, cluster_.topics);
+    const BrokerPlace first = cluster_.replica(n, 0);
     if (controller_.empty()) adopt(ctx, n, {first, 1, BrokerSet::of(first)});
   }
 }
@@ -260,9 +274,8 @@ void Broker::on_order(Context& ctx, const Order& order) {
 }
 
 bool Broker::has_copy(std::int32_t n) const {
-  const auto brokers = static_cast<std::int32_t>(brokers_.size());
-  for (std::int32_t nth = 0; nth < cluster_.replicas; ++nth)
-    if (replica_of(n, nth, brokers, cluster_.topics) == self_) return true;
+  for (std::int32_t nth = 0; nth < cluster_.replicas_of(n); ++nth)
+    if (cluster_.replica(n, nth) == self_) return true;
   return false;
 }
 
@@ -301,7 +314,6 @@ void Broker::on_timer(Context& ctx, TimerId timer) {
     on_heartbeat(ctx);
   } else if (timer == flush_timer_) {
     delete_old(ctx);
-    log_abandoned_groups(ctx);
     await_expiry(ctx);
     ctx.storage().sync();
     flush_timer_ = ctx.set_timer(kFlush, flush_);
@@ -375,11 +387,8 @@ void Broker::report_to_controller(Context& ctx) {
                     : is_registered_                              ? ClusterMachine::kBeat
                                                                   : ClusterMachine::kRegister;
   Operation operation{what, self_, ctx.clock().nanoseconds()};
-  if (what == ClusterMachine::kRegister) {
-    Cluster::Settings settings = cluster_;
-    settings.brokers = static_cast<std::int32_t>(brokers_.size());
-    operation.body = StoredValue::of(settings);
-  }
+  if (what == ClusterMachine::kRegister)
+    operation.body = StoredValue::of(ClusterMachine::Registration{cluster_, process_});
   ask_controller(ctx, {what}, std::move(operation));
 }
 
@@ -434,6 +443,8 @@ void Broker::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end)
   if ((is_fenced_ || question.what == ClusterMachine::kRegister) && std::exchange(owes_notice_, false))
     notify_peers(ctx);
   if (question.what == ClusterMachine::kRegister) is_registered_ = true;
+  // Until then, the controller may still name the previous process as a leader.
+  if (!is_registered_) return;
   if (std::exchange(cluster_version_, end.result.value) == end.result.value) return;
   grow(ctx, ClusterMachine::Version::unpacked(end.result.value).partitions);
   for (std::int32_t n = kCoordination; n < partitions(); ++n) describe(n);
@@ -478,7 +489,9 @@ void Broker::adopt(Context& ctx, std::int32_t n, const Leadership& leadership) {
   answer_copiers(ctx, n);
 }
 
+// Every handler ends here.
 void Broker::show(Context& ctx) {
+  mark_clean_shutdown(ctx);
   std::int64_t led = 0;
   bool lags = false;
   for (std::int32_t n = kCoordination; n < partitions(); ++n) {

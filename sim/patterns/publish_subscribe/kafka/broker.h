@@ -7,10 +7,9 @@
 //                         acknowledged          acknowledged
 //
 // The positions of consumer groups and the transactions of producers are messages too, in a partition of their own;
-// whoever leads that one coordinates them all. Deviations from Kafka: it has one such partition for both; a successor
-// knows positions and generations of groups but not their members, who join anew; all topics of a broker group have
-// the same settings and share one numbering of partitions (TopicSlot); and a transaction may reach several broker
-// groups.
+// whoever leads that one coordinates them all. Deviations from Kafka: it has one such partition for both; all topics
+// of a broker group have the same settings and share one numbering of partitions (TopicSlot); and a transaction may
+// reach several broker groups.
 //
 // What is written goes to the disk when `flush` is over, as an operating system has it: a crash loses the end of a log,
 // and the copies make up for it.
@@ -105,14 +104,18 @@ class Broker : public Node, private CallOwner {
     std::int32_t partitions = 0;  // of all topics, as far as its members know
     pubsub::TopicId topic = 0;
   };
+  // A group as its latest generation began. The next coordinator continues from it without a rebalance.
+  struct LoggedGroup {
+    Group group;
+    Instant since;  // by the wall clock
+  };
   using GroupPositions = std::map<NodeId, std::map<std::int32_t, Offset>>;
   // The latest entries of the coordination partition, as Kafka's log compaction leaves them.
   struct Coordination {
     void replay(const std::vector<pubsub::BatchPtr>& batches);
     GroupPositions positions, expired_positions;
-    pubsub::OffsetRetention::Groups presences;
+    std::map<NodeId, LoggedGroup> groups;
     std::map<NodeId, std::set<std::int64_t>> parked_keys;
-    std::map<NodeId, std::int32_t> generations;
     std::map<std::int64_t, pubsub::Transaction> transactions;  // by producer
   };
   // What the controller is asked, by the ticket of the call.
@@ -139,6 +142,7 @@ class Broker : public Node, private CallOwner {
   void notify_peers(Context& ctx) const;
   void grow(Context& ctx, std::int32_t partitions);
   void learn_partition(Context& ctx, std::int32_t n);
+  void mark_clean_shutdown(Context& ctx);
   void show(Context& ctx);
 
   // Requests: broker_requests.cpp.
@@ -180,8 +184,7 @@ class Broker : public Node, private CallOwner {
             std::optional<pubsub::MemberId> only);
   void settle_groups(Context& ctx);
   void note_gathering(Context& ctx, NodeId id, Group& group, bool was_gathering);
-  void log_generation(Context& ctx, NodeId id, const pubsub::GroupPresence& presence);
-  void log_abandoned_groups(Context& ctx);
+  void log_generation(Context& ctx, NodeId id, const Group& group);
   void await_expiry(Context& ctx);
   void expire_offsets(Context& ctx);
 
@@ -198,8 +201,7 @@ class Broker : public Node, private CallOwner {
   pubsub::TopicView& view_of(Context& ctx, const std::string& topic);
 
   const std::vector<NameId> topics_;  // one kNoName if they are unnamed
-  const pubsub::Cluster::Settings cluster_;
-  const std::int32_t in_sync_min_;
+  pubsub::Cluster::Settings cluster_;
   const Duration lag_max_, fetch_wait_, heartbeat_, flush_, retention_;
   const Duration initial_delay_;
   const bool has_controlled_shutdown_;
@@ -214,7 +216,9 @@ class Broker : public Node, private CallOwner {
   std::map<std::uint64_t, Question> questions_;
   std::int64_t last_question_ = 0;
   std::int64_t cluster_version_ = -1;
+  pubsub::Cluster::Process process_;
   bool is_registered_ = false;
+  bool has_stopped_cleanly_ = false;
   bool owes_notice_ = false;            // LeadersChanged, once the controller has responded
   bool is_fenced_ = false;              // the controller has accepted the shutdown
   std::int32_t wanted_partitions_ = 0;  // by add-partitions
@@ -224,7 +228,6 @@ class Broker : public Node, private CallOwner {
 
   std::map<NodeId, Group> groups_;                              // by the first node of the group
   GroupPositions positions_;                                    // committed by the group, by partition
-  std::map<NodeId, std::int32_t> generations_;
   std::map<NodeId, std::set<std::int64_t>> parked_keys_;
   Coordination compacted_coordination_;
   pubsub::OffsetRetention offset_retention_;

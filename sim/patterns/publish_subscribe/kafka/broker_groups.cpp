@@ -54,8 +54,7 @@ void Broker::Coordination::replay(const std::vector<BatchPtr>& batches) {
         const Transaction& transaction = transactions[entry.key] = *entry.body.as<Transaction>();
         if (transaction.state == Transaction::State::committing) take_positions(transaction, positions);
       } else if (entry.key == kGenerationKey) {
-        generations[entry.origin.client] = static_cast<std::int32_t>(entry.value);
-        presences[entry.origin.client] = *entry.body.as<GroupPresence>();
+        groups.insert_or_assign(entry.origin.client, *entry.body.as<LoggedGroup>());
       } else if (entry.key == kExpiryEntry)
         move_offsets(positions[entry.origin.client], expired_positions[entry.origin.client]);
       else if (entry.key == kParkedKeyEntry)
@@ -71,9 +70,14 @@ void Broker::recall_coordination(Context& ctx) {
   known.replay(partition(kCoordination).replica.log().batches_from(0));
   positions_ = std::move(known.positions);
   parked_keys_ = std::move(known.parked_keys);
-  generations_ = std::move(known.generations);
   expired_positions_ = std::move(known.expired_positions);
-  offset_retention_.load(known.presences, clocks_of(ctx));
+  offset_retention_.restart(ctx.clock());
+  for (auto& [id, logged] : known.groups) {
+    if (logged.group.coordinator.assignment().empty()) offset_retention_.on_emptied(id, logged.since);
+    logged.group.coordinator.restart_sessions(ctx.clock());
+    groups_.insert_or_assign(id, std::move(logged.group));
+  }
+  settle_groups(ctx);
   await_expiry(ctx);
   transactions_.clear();
   for (const auto& [producer, transaction] : known.transactions) transactions_.recall(transaction, ctx.clock());
@@ -104,7 +108,7 @@ void Broker::on_join(Context& ctx, NodeId node, const JoinGroup& join) {
   if (found == groups_.end()) {
     GroupCoordinator::Settings settings = join.settings;
     settings.initial_delay = initial_delay_;
-    found = groups_.emplace(join.group, Group{GroupCoordinator(settings, generations_[join.group]), {}, {}, 0}).first;
+    found = groups_.emplace(join.group, Group{GroupCoordinator(settings), {}, {}, 0}).first;
   }
   Group& group = found->second;
   // A cooperative member has not noticed that it was evicted: others may have worked on its partitions since.
@@ -112,12 +116,13 @@ void Broker::on_join(Context& ctx, NodeId node, const JoinGroup& join) {
     return ctx.send(node, GroupAnswer{join.member, GroupStatus::unknown_member});
   const bool was_gathering = group.coordinator.is_gathering();
   offset_retention_.on_joined(join.group);
-  group.nodes[join.member] = node;
+  const bool is_new = group.nodes.insert_or_assign(join.member, node).second;
   group.partitions = std::max(group.partitions, join.partitions);
   group.topic = *join.subscription.topics.begin();
   const auto generation =
       group.coordinator.join(join.member, within_topic(join.subscription, cluster_.topics), ctx.clock());
   note_gathering(ctx, join.group, group, was_gathering);
+  if (generation && is_new) log_generation(ctx, join.group, group);  // a static member has a new id
   if (generation)
     tell(ctx, join.group, *generation, join.member);
   else
@@ -206,26 +211,20 @@ void Broker::settle_groups(Context& ctx) {
 }
 
 void Broker::begin_generation(Context& ctx, NodeId id, Group& group, const GroupCoordinator::Generation& generation) {
-  generations_[id] = generation.number;
-  GroupPresence presence{.session = group.coordinator.session()};
   if (generation.assignment.empty()) {
-    presence.empty_since = ctx.wall_clock();
-    offset_retention_.on_emptied(id, clocks_of(ctx));
+    offset_retention_.on_emptied(id, ctx.wall_clock());
     await_expiry(ctx);
   }
-  log_generation(ctx, id, presence);
+  log_generation(ctx, id, group);
   ctx.record(kRebalanceEnded, id, generation.number, static_cast<std::int64_t>(generation.assignment.size()),
              (ctx.clock() - group.gathering_since).nanoseconds());
   tell(ctx, id, generation, std::nullopt);
 }
 
-void Broker::log_generation(Context& ctx, NodeId id, const GroupPresence& presence) {
-  append(ctx, kCoordination, about_group(id, {{kGenerationKey, generations_[id]}}, StoredValue::of(presence)));
-}
-
-void Broker::log_abandoned_groups(Context& ctx) {
-  if (!leads(kCoordination)) return;
-  for (const auto& [id, presence] : offset_retention_.take_abandoned(clocks_of(ctx))) log_generation(ctx, id, presence);
+void Broker::log_generation(Context& ctx, NodeId id, const Group& group) {
+  append(ctx, kCoordination,
+         about_group(id, {{kGenerationKey, group.coordinator.generation()}},
+                     StoredValue::of(LoggedGroup{group, ctx.wall_clock()})));
 }
 
 // Each flush calls this again, which follows a jump of the wall clock. So a later expiry needs no timer yet.

@@ -57,7 +57,7 @@ void Broker::on_produce(Context& ctx, NodeId publisher, const Produce& produce) 
   if (!leads(produce.partition)) return answer(BrokerStatus::not_leader);
   if (ctx.is_stopping() || meets_outage(ctx, publisher, produce.batch)) return answer(BrokerStatus::unavailable);
   const Replica& replica = partition(produce.partition).replica;
-  if (produce.acks == Acks::all && replica.leadership().in_sync.size() < in_sync_min_)
+  if (produce.acks == Acks::all && replica.leadership().in_sync.size() < cluster_.in_sync_min)
     return answer(BrokerStatus::not_enough_in_sync);
   const PartitionLog::Appended appended = append(ctx, produce.partition, produce.batch, publisher);
   const BrokerStatus status = status_of(appended.status);
@@ -128,10 +128,9 @@ void Broker::compact(Context& ctx, std::int32_t n) {
   LogHolds* holds = log.is_worth_compacting(held) ? log_holds(ctx) : nullptr;
   if (holds == nullptr) return;
   holds->hold({brokers_.front(), n}, ctx.self(), {held, log.latest_epoch()}, LogHolds::kRestart);
-  const auto brokers = static_cast<std::int32_t>(brokers_.size());
   std::vector<NodeId> replicas;
-  for (std::int32_t nth = 0; nth < cluster_.replicas; ++nth)
-    replicas.push_back(brokers_[static_cast<std::size_t>(replica_of(n, nth, brokers, cluster_.topics))]);
+  for (std::int32_t nth = 0; nth < cluster_.replicas_of(n); ++nth)
+    replicas.push_back(brokers_[static_cast<std::size_t>(cluster_.replica(n, nth))]);
   Offset needed = holds->lowest({brokers_.front(), n}, replicas, log.latest_epoch());
   if (needed <= log.compacted_to()) return;
   const auto keep_for = [&](const CopyLog& request) {

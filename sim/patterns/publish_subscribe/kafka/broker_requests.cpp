@@ -22,7 +22,7 @@ void Broker::on_request(Context& ctx, NodeId caller, const ServiceCall& call) {
     const Redirect leader{brokers_[static_cast<std::size_t>(leadership.leader)], leadership.epoch, false};
     return server_.respond(ctx, caller, {call.from, Result(AnswerStatus::redirected, 0, 0, leader)});
   }
-  if (!leads(n) || leadership.in_sync.size() < in_sync_min_) {
+  if (!leads(n) || leadership.in_sync.size() < cluster_.in_sync_min) {
     spans::blame(ctx, call.from, leads(n) ? spans::kTooFewInSync : spans::kNotLeading);
     return server_.respond(ctx, caller, {call.from, AnswerStatus::rejected});
   }

@@ -17,7 +17,8 @@ bool carry_out(Cluster& cluster, Name what, std::int32_t subject, std::int64_t v
     return cluster.set_in_sync(subject, asked.epoch, *body.as<std::int64_t>(), asked.in_sync);
   }
   if (what == ClusterMachine::kElectLeaders) return cluster.elect_preferred();
-  if (what == ClusterMachine::kRegister) cluster.begin(subject, Instant::nanoseconds(value));
+  if (what == ClusterMachine::kRegister)
+    return cluster.begin(subject, body.as<ClusterMachine::Registration>()->process, Instant::nanoseconds(value));
   if (what == ClusterMachine::kBeat) cluster.beat(subject, Instant::nanoseconds(value));
   if (what == ClusterMachine::kShutDown) cluster.shut_down(subject);
   if (what == ClusterMachine::kCreatePartitions) cluster.grow(static_cast<std::int32_t>(value));
@@ -39,7 +40,7 @@ Result ClusterMachine::decide(const Operation& operation, std::vector<StoredEven
   if (operation.what == kDescribe) return read(operation);
   const auto known = clusters_.find(cluster_in(operation.key));
   if (known == clusters_.end() && operation.what != kRegister) return {AnswerStatus::conflict};
-  Cluster after = known != clusters_.end() ? known->second : Cluster(*operation.body.as<Cluster::Settings>());
+  Cluster after = known != clusters_.end() ? known->second : Cluster(operation.body.as<Registration>()->settings);
   if (!carry_out(after, operation.what, subject_in(operation.key), operation.value, operation.body))
     return {AnswerStatus::conflict, after.version()};
   events.push_back({.what = operation.what,
@@ -51,7 +52,7 @@ Result ClusterMachine::decide(const Operation& operation, std::vector<StoredEven
 }
 
 void ClusterMachine::evolve(const StoredEvent& event) {
-  if (event.what == kRegister) clusters_.try_emplace(cluster_in(event.key), *event.body.as<Cluster::Settings>());
+  if (event.what == kRegister) clusters_.try_emplace(cluster_in(event.key), event.body.as<Registration>()->settings);
   if (const auto cluster = clusters_.find(cluster_in(event.key)); cluster != clusters_.end())
     carry_out(cluster->second, event.what, subject_in(event.key), event.value, event.body);
 }

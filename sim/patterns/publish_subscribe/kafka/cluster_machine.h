@@ -29,7 +29,11 @@ class ClusterMachine final : public StateMachine {
   static constexpr std::int64_t key_of(std::int64_t cluster, std::int64_t subject) {
     return cluster * kKeysPerCluster + subject;
   }
-  // A broker begins. key: its place, value: its clock, body: Cluster::Settings, of which the first counts.
+  struct Registration {
+    Cluster::Settings settings;  // those of the first registration count
+    Cluster::Process process;
+  };
+  // key: the broker's place, value: its clock, body: Registration. A conflict while its previous session lasts.
   static constexpr Name kRegister{"register_broker"};
   static constexpr Name kBeat{"broker_heartbeat"};      // as register_broker, without a body
   static constexpr Name kShutDown{"shut_down_broker"};  // key: its place

@@ -170,6 +170,7 @@ class Consumer : public Node, private EventCallsOwner, private WriterOwner, priv
   // Keys with a sequenced dead letter. They are committed with the offsets, so that a partition's next owner has them.
   std::set<std::int64_t> parked_keys_;
   std::vector<std::int64_t> keys_to_commit_;
+  Instant commit_sent_;
   Instant committed_;  // the last time
   std::int64_t last_number_ = 0;
   TimerId group_timer_, work_timer_;

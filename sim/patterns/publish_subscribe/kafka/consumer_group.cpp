@@ -46,7 +46,9 @@ void Consumer::on_group_timer(Context& ctx) {
     view_.refresh(ctx);
   }
   // A coordinator that has forgotten the member may have lost its commit, too. New metadata repeats the commit.
-  if (!was_answered_ || (committing_ && membership_ == Membership::outside)) view_.refresh(ctx);
+  const bool is_commit_lost =
+      committing_ && (membership_ == Membership::outside || commit_sent_ + request_timeout_ <= now);
+  if (!was_answered_ || is_commit_lost) view_.refresh(ctx);
   if (membership_ == Membership::outside) return poll(ctx);
   if (commit_every_ > Duration()) poll(ctx);
   if (membership_ == Membership::member && is_busy() && polled_ + poll_interval_max_ <= now) {
@@ -128,6 +130,7 @@ void Consumer::commit(Context& ctx) {
   if (!published_.empty() && !commits_with_results() && !commits_first()) return;  // until it is known that they are
   if (commits_with_results() && committing_) return;
   committing_ = ++last_number_;
+  commit_sent_ = ctx.clock();
   CommitOffsets commit{group_, member_, generation_, *committing_, {}, keys_to_commit_};
   for (const auto& [partition, next] : to_commit_) commit.positions.push_back({partition, next});
   if (commits_with_results()) return transactional_->commit(ctx, std::move(commit));

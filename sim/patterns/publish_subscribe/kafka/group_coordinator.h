@@ -37,8 +37,12 @@ class GroupCoordinator {
   };
   enum class Answer : std::uint8_t { ok, rebalancing, unknown_member, illegal_generation };
 
-  // `generation` is the last that is known, of an earlier coordinator.
-  GroupCoordinator(const Settings& settings, std::int32_t generation) : settings_(settings), generation_(generation) {}
+  explicit GroupCoordinator(const Settings& settings) : settings_(settings) {}
+
+  // Another broker continues with a copy. Each member has a whole session to find it (GroupMetadataManager.onLoaded).
+  void restart_sessions(Instant now) {
+    for (auto& [id, member] : members_) member.heard = now;
+  }
 
   // Begins a rebalance where none is under way. Its end answers. A static member that comes back in place of its former
   // life, whose id it fences, keeps that one's partitions without a rebalance: then it is given the generation at once.
@@ -62,7 +66,6 @@ class GroupCoordinator {
   bool has(MemberId id) const { return members_.contains(id) && assignment_.contains(id); }
   bool is_gathering() const { return gathers_until_.has_value(); }
   std::int32_t generation() const { return generation_; }
-  Duration session() const { return settings_.session; }
   const Assignment& assignment() const { return assignment_; }
 
  private:
@@ -75,7 +78,7 @@ class GroupCoordinator {
   bool is_complete(Instant now) const;
 
   Settings settings_;
-  std::int32_t generation_;
+  std::int32_t generation_ = 0;
   std::map<MemberId, Member> members_;
   Assignment assignment_;
   std::vector<MemberId> evicted_;

@@ -1,7 +1,6 @@
 #include "patterns/publish_subscribe/kafka/offset_retention.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "core/check.h"
 
@@ -12,29 +11,19 @@ OffsetRetention::OffsetRetention(Duration retention, Duration check_interval)
   ORRERY_CHECK(check_interval > Duration(), "a positive interval between the checks for expired offsets");
 }
 
-void OffsetRetention::load(const Groups& logged, Now now) {
-  if (retention_ == Duration::max()) return;
-  loaded_ = now.monotonic;
-  absences_.clear();
-  for (const auto& [group, presence] : logged)
-    absences_[group] = {presence.empty_since.value_or(now.wall + presence.session), presence.empty_since.has_value()};
+void OffsetRetention::restart(Instant monotonic) {
+  loaded_ = monotonic;
+  empty_since_.clear();
 }
 
-void OffsetRetention::on_emptied(NodeId group, Now now) {
-  if (retention_ != Duration::max()) absences_[group] = {now.wall};
-}
-
-OffsetRetention::Groups OffsetRetention::take_abandoned(Now now) {
-  Groups abandoned;
-  for (auto& [group, absence] : absences_)
-    if (absence.since <= now.wall && !std::exchange(absence.is_logged, true)) abandoned[group] = {absence.since};
-  return abandoned;
+void OffsetRetention::on_emptied(NodeId group, Instant wall) {
+  if (retention_ != Duration::max()) empty_since_[group] = wall;
 }
 
 Duration OffsetRetention::until_expiry(Now now) const {
-  if (absences_.empty()) return Duration::max();
+  if (empty_since_.empty()) return Duration::max();
   Instant oldest = Instant::max();
-  for (const auto& [group, absence] : absences_) oldest = std::min(oldest, absence.since);
+  for (const auto& [group, since] : empty_since_) oldest = std::min(oldest, since);
   const Duration left = std::max(Duration(), oldest + retention_ - now.wall);
   const Duration elapsed = now.monotonic - loaded_;
   const std::int64_t checks = (elapsed + left + check_interval_ - Duration::nanoseconds(1)) / check_interval_;
@@ -43,9 +32,9 @@ Duration OffsetRetention::until_expiry(Now now) const {
 
 std::vector<NodeId> OffsetRetention::take_expired(Now now) {
   std::vector<NodeId> expired;
-  for (const auto& [group, absence] : absences_)
-    if (now.wall - absence.since >= retention_) expired.push_back(group);
-  for (const NodeId group : expired) absences_.erase(group);
+  for (const auto& [group, since] : empty_since_)
+    if (now.wall - since >= retention_) expired.push_back(group);
+  for (const NodeId group : expired) empty_since_.erase(group);
   return expired;
 }
 

@@ -7,7 +7,6 @@
 #pragma once
 
 #include <map>
-#include <optional>
 #include <vector>
 
 #include "core/ids.h"
@@ -15,43 +14,29 @@
 
 namespace orrery::pubsub {
 
-// What the coordinator's log says about the members of a group.
-struct GroupPresence {
-  std::optional<Instant> empty_since = {};  // by the wall clock; nothing: the group has members
-  Duration session = {};                    // of those members
-};
-
 class OffsetRetention {
  public:
   struct Now {
     Instant monotonic, wall;
   };
-  using Groups = std::map<NodeId, GroupPresence>;
 
   // With a retention of Duration::max(), offsets never expire.
   OffsetRetention(Duration retention, Duration check_interval);
 
-  // The broker becomes the coordinator. The members that the log names have one session to contact it.
-  void load(const Groups& logged, Now now);
-  void on_joined(NodeId group) { absences_.erase(group); }
-  void on_emptied(NodeId group, Now now);
+  // The broker becomes the coordinator, and knows no empty group yet.
+  void restart(Instant monotonic);
+  void on_joined(NodeId group) { empty_since_.erase(group); }
+  void on_emptied(NodeId group, Instant wall);
 
-  // The groups whose members did not contact this coordinator in time. Each is returned once, and must be logged.
-  Groups take_abandoned(Now now);
   // The time until the next check at which offsets expire; Duration::max() if there is none.
   Duration until_expiry(Now now) const;
   // Performs a check. Returns the groups whose offsets expire, and forgets them.
   std::vector<NodeId> take_expired(Now now);
 
  private:
-  struct Absence {
-    Instant since;  // by the wall clock; in the future while a session lasts
-    bool is_logged = true;
-  };
-
   Duration retention_, check_interval_;
   Instant loaded_;
-  std::map<NodeId, Absence> absences_;
+  std::map<NodeId, Instant> empty_since_;  // by the wall clock
 };
 
 }  // namespace orrery::pubsub

@@ -10,6 +10,7 @@ system:
     kind: broker
     count: 3
     partitions: 2
+    offsets_replication: 1
     initial_delay: 100ms
     heartbeat: 200ms
     session: 1s
@@ -25,4 +26,4 @@ expect:
   - { invariants: partition-order }
   - { invariants: partition-owner }
   - { invariants: at-least-once-delivery, is: violated }
-accept: [repeated effects at reader]
+accept: [repeated effects at reader, leader outages at news]
