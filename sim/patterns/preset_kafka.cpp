@@ -203,16 +203,25 @@ Preset kafka_consumer() {
       {{"auto.commit.interval.ms", "'enable.auto.commit' and 'commit: after'", commits}}};
 }
 
-// PostgresConnectorConfig and CommonConnectorConfig; WorkerConfig of Kafka Connect.
+// PostgresConnectorConfig and CommonConnectorConfig; ChangeEventQueue.poll waits for at most 5s. In Kafka Connect,
+// WorkerConfig and Worker.baseProducerConfigs.
 Preset debezium() {
   return {"debezium",
           "relay",
           "",
           "The PostgreSQL connector of Debezium 3.4 in Kafka Connect",
           {{"max.batch.size", "2048", "", "batch", integer, "1..2147483647"},
+           {"poll.interval.ms", "500ms", "ms", "batch_wait", duration, "1ms.."},
+           {"producer.override.enable.idempotence", "false", "", "idempotent"},
+           {"producer.override.max.in.flight.requests.per.connection", "1", "", "in_flight"},
            {"offset.flush.interval.ms", "60s", "ms", "save_every", duration, "0ms.."},
            {"snapshot.mode", "initial", "", "", choice, "initial|no_data|when_needed"}},
           {{"reads", "capture"},
+           {"delivery_timeout", "24h"},
+           {"batch_wait", "poll.interval.ms",
+            [](Product product) {
+              return duration_text(std::min(product.duration("poll.interval.ms"), Duration::seconds(5)));
+            }},
            {"on_missing_offset", "snapshot.mode",
             [](Product product) -> std::string {
               return product.word("snapshot.mode") == "no_data" ? "slot" : "snapshot";

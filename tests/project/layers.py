@@ -29,8 +29,8 @@ MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/commands/replay/comman
                      "sim/presentation/patterns/", "gui/views/panels/panels.cpp")
 # These mean the same in every kind that declares them, so any code may ask whether a group has them.
 SHARED_SETTINGS = {"arrivals", "calling", "data", "deduplicate", "disk.sync", "effects", "error_rate", "hold_worker",
-                   "deployment", "initial_balance", "keys", "mix", "queue.discipline", "rate", "service_time",
-                   "workers"}
+                   "deployment", "initial_balance", "keys", "like", "mix", "queue.discipline", "rate",
+                   "service_time", "workers"}
 LIBRARY_HOMES = {r"(simgrid|xbt)/": "sim/engine/", r"Q[A-Zt]": "gui/"}
 
 

@@ -24,7 +24,7 @@ using namespace cqrs;
 namespace {
 
 constexpr Name kRelaying{"relaying"}, kSaveDue{"position-due"}, kConfirmDue{"confirm-due"};
-constexpr Name kDeliveryDue{"relay-delivery-due"};
+constexpr Name kDeliveryDue{"relay-delivery-due"}, kBatchDue{"relay-batch-due"};
 constexpr Name kRelayDraws{"relay-time"};
 constexpr Name kPositionCell{"relay-position"};
 constexpr Duration kFeedWait = Duration::milliseconds(500);
@@ -53,6 +53,10 @@ constexpr Parameter kRelayRows[] = {
      "Maximum number of changes that the relay fetches from the store in one request (Debezium: max.batch.size, 2048 "
      "by default)",
      against(harms::kBacklog, "<batch*4>")},
+    {"batch_wait", ParameterType::duration, "0ms", "0ms..1h",
+     "Interval at which the relay publishes the changes that it has read. A full `batch` does not wait (Debezium: "
+     "poll.interval.ms, 500ms by default)",
+     against(harms::kStale, "<batch_wait/4>")},
     {"poll", ParameterType::duration, "100ms", "1ms..24h",
      "Interval at which the relay asks the store for unsent messages. Applies only when `reads` is outbox",
      against(harms::kStale | harms::kBacklog, "<poll/4>")},
@@ -155,7 +159,10 @@ std::string Relay::misfit(const GroupSpec& group) {
 }
 
 Relay::Relay(const ParameterValues& values)
-    : values_(values), time_(values.distribution("time")), delivery_timeout_(values.duration("delivery_timeout")) {}
+    : values_(values),
+      time_(values.distribution("time")),
+      delivery_timeout_(values.duration("delivery_timeout")),
+      batch_wait_(values.duration("batch_wait")) {}
 
 void Relay::on_start(Context& ctx) {
   const std::size_t instances = ctx.peers().size();
@@ -186,7 +193,7 @@ void Relay::on_leadership_changed(Context& ctx) {
     first_ticket_ += open_.size();
     open_.clear();
     published_ = 0;
-    for (TimerId* timer : {&working_, &delivery_due_, &save_due_, &confirm_due_})
+    for (TimerId* timer : {&working_, &batch_due_, &delivery_due_, &save_due_, &confirm_due_})
       ctx.cancel_timer(std::exchange(*timer, {}));
     start_writer(ctx);
   }
@@ -194,6 +201,7 @@ void Relay::on_leadership_changed(Context& ctx) {
 }
 
 void Relay::start_reading(Context& ctx) {
+  collects_since_ = ctx.clock();
   if (polls_outbox(values_, *source_)) return outbox_.emplace(values_, source_->nodes, keys_).poll(ctx);
 
   read_ = relayed_ = saved_ = resume_from(saved_);
@@ -230,6 +238,9 @@ void Relay::on_message(Context& ctx, const Envelope& envelope) {
 void Relay::on_timer(Context& ctx, TimerId timer) {
   if (timer == working_) {
     publish_next(ctx);
+  } else if (timer == batch_due_) {
+    batch_due_ = {};
+    batch_end_ = first_ticket_ + open_.size();
   } else if (timer == delivery_due_) {
     on_delivery_due(ctx);
   } else if (timer == save_due_) {
@@ -313,8 +324,25 @@ void Relay::end_batch(std::size_t partition, std::int64_t next) {
   open_.back().next = next;
 }
 
+// Whether the next change may be published. After Debezium's ChangeEventQueue.poll, which is called again as soon as it
+// has returned, even without changes. Such empty polls need no timer.
+bool Relay::collect(Context& ctx) {
+  const std::uint64_t next = first_ticket_ + published_;
+  if (batch_wait_ == Duration() || next < batch_end_) return true;
+  if (const auto batch = static_cast<std::size_t>(values_.integer("batch")); open_.size() - published_ >= batch) {
+    ctx.cancel_timer(std::exchange(batch_due_, {}));
+    batch_end_ = next + batch;
+    return true;
+  }
+  const Duration elapsed = ctx.clock() - collects_since_;
+  if (batch_due_ == TimerId{})
+    batch_due_ = ctx.set_timer(kBatchDue, batch_wait_ * (elapsed / batch_wait_ + 1) - elapsed);
+  return false;
+}
+
 void Relay::publish_next(Context& ctx) {
   working_ = {};
+  collects_since_ = ctx.clock();
   const std::size_t at = published_++;
   open_[at].expires = ctx.clock() + delivery_timeout_;
   spans::begin_processing(ctx, open_[at].event);
@@ -378,7 +406,7 @@ void Relay::end_handler(Context& ctx) {
     delivery_due_ = ctx.set_timer(kDeliveryDue, std::max(Duration(), open_.front().expires - ctx.clock()));
   if (published_ == open_.size()) {
     ctx.cancel_timer(std::exchange(working_, {}));
-  } else if (working_ == TimerId{}) {
+  } else if (working_ == TimerId{} && collect(ctx)) {
     const Duration time = time_.sample_duration(ctx.random(kRelayDraws));
     working_ = ctx.set_work_timer(kRelaying, stretched(time, ctx.service_slowness()));
   }

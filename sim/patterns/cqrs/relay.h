@@ -77,6 +77,7 @@ class Relay : public LeaderTask, private EventSink, private WriterOwner {
   std::span<const NodeId> replicas_of(std::size_t partition) const;
   void take(Context& ctx, const Change& change);
   void end_batch(std::size_t partition, std::int64_t next);
+  bool collect(Context& ctx);
   void publish_next(Context& ctx);
   void start_writer(Context& ctx);
   void on_delivery_due(Context& ctx);
@@ -87,7 +88,7 @@ class Relay : public LeaderTask, private EventSink, private WriterOwner {
 
   const ParameterValues values_;
   const Distribution time_;
-  const Duration delivery_timeout_;
+  const Duration delivery_timeout_, batch_wait_;
   std::shared_ptr<const GroupSpec> source_;
   KeyShare keys_;
   bool carries_messages_ = false;        // from publishers, which only their operation identifies
@@ -99,12 +100,15 @@ class Relay : public LeaderTask, private EventSink, private WriterOwner {
   std::deque<Change> open_;         // in reading order, from the oldest that is not written
   std::uint64_t first_ticket_ = 0;  // of the front of open_; the others follow
   std::size_t published_ = 0;       // entries of open_ that the writer has been given
+  std::uint64_t batch_end_ = 0;     // the first ticket that still waits for its batch
+  Instant collects_since_;
   Positions relayed_;               // everything before these is in the topic
   Positions saved_;
   Positions read_;  // where the reader stands
   bool has_restarted_ = false;
   std::deque<Saving> saving_;
   TimerId working_;
+  TimerId batch_due_;
   TimerId delivery_due_;
   TimerId save_due_;
   TimerId confirm_due_;

@@ -147,8 +147,10 @@ std::string mqtt_publisher_misfit(const GroupSpec& publisher, const GroupSpec& b
       if (std::string text = mqtt_topic_misfit(publisher, link.topic); !text.empty()) return text;
   const Link& link = publisher.link(LinkType::publishes);
   if (link.to != &broker || !link.names_group) return {};
-  // A consumer has settings of the same names for its own purposes.
-  if (effect_of(*publisher.kind) == ConsumerRole::Effect::calls) return mqtt_topic_misfit(publisher, link.topic);
+  // A consumer has settings of the same names for its own purposes, and Debezium's preset sets some of them.
+  if (effect_of(*publisher.kind) == ConsumerRole::Effect::calls ||
+      (values.has("like") && values.word("like") == "debezium"))
+    return mqtt_topic_misfit(publisher, link.topic);
   for (const Parameter& setting : Producer::parameters())
     if (values.has(setting.path) && values.text(setting.path) != setting.default_text)
       return fmt::format("'{}' sets {}, which does not apply to MQTT: it publishes at QoS 1; remove the setting",
