@@ -81,7 +81,8 @@ const Parameters Subscriber::parameters{
      "`exactly_once` (Cloud Pub/Sub may do either)"},
     {"max_lease", ParameterType::duration, "60min", "0ms..24h",
      "Total time for which a subscriber postpones the redelivery of an unfinished message by extending its "
-     "acknowledgement deadline; used only with `delivery: pull`. With 0ms, the deadline is never extended (Cloud "
+     "acknowledgement deadline; used only with `delivery: pull`. It does not limit a message that has waited behind "
+     "its ordering key. With 0ms, the deadline is never extended (Cloud "
      "Pub/Sub client libraries: 60min; SQS: ChangeMessageVisibility)",
      against(harms::kRepeats, "60min", "0ms: never extends a deadline|extends deadlines while it works")},
     {"extension", ParameterType::choice, "deadline", "deadline|learned",
@@ -239,11 +240,12 @@ void Subscriber::on_message(Context& ctx, const Envelope& envelope) {
 
 // A push endpoint that takes no more work responds with an error.
 void Subscriber::on_delivered(Context& ctx, const Deliver& delivered) {
-  const Slot slot = client_.hold(ctx, delivered);
+  const std::int64_t key = delivered.event.key;
+  const Slot slot = client_.hold(ctx, delivered, keys_at_work_.contains(key) || waiting_by_key_.contains(key));
   if ((ctx.is_stopping() || is_blocked_) && values_.word("delivery") == "push")
     return client_.release(ctx, slot, Verdict::nack);
   workers_.push(ctx, slot);
-  if (keeps_order_) ++waiting_by_key_[delivered.event.key];
+  if (keeps_order_) ++waiting_by_key_[key];
 }
 
 void Subscriber::on_timer(Context& ctx, TimerId timer) {

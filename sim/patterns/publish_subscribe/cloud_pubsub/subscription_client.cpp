@@ -39,17 +39,17 @@ void SubscriptionClient::subscribe(Context& ctx, bool is_new) {
   ctx.reset_timer(stream_timer_, kStreamDue, kStreamRenewal);
 }
 
-SubscriptionClient::Slot SubscriptionClient::hold(Context& ctx, const Deliver& delivered) {
+SubscriptionClient::Slot SubscriptionClient::hold(Context& ctx, const Deliver& delivered, bool waits_for_key) {
   reconnect_backoff_ = {};
   const Slot slot = held_.add(delivered);
-  received_[slot] = ctx.clock();
+  leases_[slot] = {ctx.clock(), waits_for_key ? Instant::max() : ctx.clock() + settings_.lease_max};
   if (settings_.learned_extension && extends_leases()) extend_lease(ctx, slot);
   return slot;
 }
 
 void SubscriptionClient::release(Context& ctx, Slot slot, Acknowledge::Verdict verdict) {
   const Deliver delivered = held_.take(slot);
-  const Instant received = received_.extract(slot).mapped();
+  const Instant received = leases_.extract(slot).mapped().received;
   if (settings_.learned_extension) processing_times_.add((ctx.clock() - received).nanoseconds());
   const Acknowledge acknowledge = response_to(delivered, verdict);
   if (settings_.subscription.rules.is_exactly_once && verdict == Acknowledge::Verdict::ack)
@@ -91,8 +91,8 @@ void SubscriptionClient::renew_leases(Context& ctx) {
     wait = shortest + Duration::nanoseconds(static_cast<std::int64_t>(spread * ctx.random(kLeaseDraws).uniform()));
   }
   lease_timer_ = ctx.set_timer(kLeasesDue, wait);
-  for (const auto& [slot, received] : received_)
-    if (ctx.clock() - received < settings_.lease_max) extend_lease(ctx, slot);
+  for (const auto& [slot, lease] : leases_)
+    if (ctx.clock() < lease.ends) extend_lease(ctx, slot);
 }
 
 void SubscriptionClient::extend_lease(Context& ctx, Slot slot) {
@@ -111,7 +111,7 @@ Acknowledge SubscriptionClient::response_to(const Deliver& delivered, Acknowledg
 }
 
 void SubscriptionClient::audit(NodeId self, Audit& audit) const {
-  for (const auto& [slot, time] : received_) audit.offers_to(self, held_[slot].event);
+  for (const auto& [slot, lease] : leases_) audit.offers_to(self, held_[slot].event);
   for (const Envelope& envelope : audit.inbound())
     if (const auto* delivered = envelope.as<Deliver>()) audit.offers_to(self, delivered->event);
 }

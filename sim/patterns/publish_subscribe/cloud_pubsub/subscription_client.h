@@ -35,10 +35,12 @@ class SubscriptionClient {
   // Ends the stream after pause(). The topic takes back every message that this node has not acknowledged.
   void close(Context& ctx);
 
-  Slot hold(Context& ctx, const Deliver& delivered);
+  // `lease_max` does not apply to a message that waits behind its ordering key: the Python library starts that timer
+  // only for messages that it schedules at once (leaser.py, and activate_ordering_keys in messages_on_hold.py).
+  Slot hold(Context& ctx, const Deliver& delivered, bool waits_for_key = false);
   const Deliver& operator[](Slot slot) const { return held_[slot]; }
   StoredEvent& event(Slot slot) { return held_[slot].event; }
-  Instant received(Slot slot) const { return received_.at(slot); }
+  Instant received(Slot slot) const { return leases_.at(slot).received; }
   // Counts an attempt that the subscriber repeats by itself.
   void count_attempt(Slot slot) { ++held_[slot].attempt; }
   // `verdict` is not `extend`. The slot is free afterwards.
@@ -53,11 +55,16 @@ class SubscriptionClient {
   NodeId subscription() const { return settings_.subscription.group; }
   // The messages that it holds or will receive can still be processed, even if the topic has dropped them.
   void audit(NodeId self, Audit& audit) const;
-  std::int64_t held() const { return static_cast<std::int64_t>(received_.size()); }
+  std::int64_t held() const { return static_cast<std::int64_t>(leases_.size()); }
   bool awaits_confirmation() const { return !unconfirmed_.empty(); }
   bool is_reconnecting() const { return is_reconnecting_; }
 
  private:
+  struct Lease {
+    Instant received;
+    Instant ends;  // it is not extended from then on
+  };
+
   void subscribe(Context& ctx, bool is_new);
   bool extends_leases() const { return lease_timer_ != TimerId{}; }
   void renew_leases(Context& ctx);
@@ -66,7 +73,7 @@ class SubscriptionClient {
 
   Settings settings_;
   Slab<Deliver, 8> held_;
-  std::map<Slot, Instant> received_;                 // when each held message arrived
+  std::map<Slot, Lease> leases_;
   std::map<std::int64_t, Acknowledge> unconfirmed_;  // of exactly-once delivery, by receipt number
   Histogram processing_times_;                       // in nanoseconds
   Backoff reconnect_backoff_;
