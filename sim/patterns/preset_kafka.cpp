@@ -109,7 +109,8 @@ Preset kafka_producer() {
       "",
       "The Java producer of Apache Kafka 4.1",
       {{"acks", "all", "", "acks", text, "0=none 1=leader -1=all"},
-       {"enable.idempotence", "none", "", "idempotent"},
+       {"enable.idempotence", "true", "", "idempotent"},
+       {"retries", "2147483647", "", "retries"},
        {"linger.ms", "5ms", "ms", "linger"},
        {"batch.size", "16KiB", "B", "batch_size", size, "0B..2147483647B"},
        {kMaxInFlight, "5", "", "in_flight", integer, "1..2147483647"},
@@ -120,11 +121,19 @@ Preset kafka_producer() {
        {"max.block.ms", "60s", "ms", "metadata_timeout"},
        {"retry.backoff.ms", "100ms", "ms", "", duration, "0ms.."},
        {"retry.backoff.max.ms", "1s", "ms", "", duration, "0ms.."},
-       without_effect("retries", "the producer retries until delivery.timeout.ms has passed"),
        without_effect("transactional.id", "`transaction` turns transactions on, and sets their length"),
        without_effect("buffer.memory", "the producer's buffer has no limit"),
        without_effect("compression.type", "set `message_size` to the compressed size instead")},
-      {{"delivery_timeout", "delivery.timeout.ms",
+      // Unless idempotence is asked for, `acks` and `retries` can turn it off.
+      {{"idempotent", "enable.idempotence",
+        [](Product product) {
+          return std::string(product.is_given("enable.idempotence") ? product.text("enable.idempotence") : "");
+        }},
+       {"retries", "retries",
+        [](Product product) {
+          return std::string(product.integer("retries") < 2147483647 ? product.text("retries") : "");
+        }},
+       {"delivery_timeout", "delivery.timeout.ms",
         [](Product product) {
           const Duration timeout = product.duration("delivery.timeout.ms");
           return duration_text(product.is_given("delivery.timeout.ms") ? timeout : std::max(timeout, attempt(product)));
@@ -137,17 +146,20 @@ Preset kafka_producer() {
        {"retry_timing", "kafka"},
        {"batch_until", "sent"}},
       [](Product product) -> Objections {
-        const bool is_idempotent = !product.has("enable.idempotence") || product.boolean("enable.idempotence");
-        return {warning_if(is_idempotent && product.has("enable.idempotence") && product.word("acks") != "all",
-                           "enable.idempotence", "Kafka requires acks: all with enable.idempotence"),
-                warning_if(is_idempotent && product.integer(kMaxInFlight) > 5, kMaxInFlight,
-                           "Kafka requires enable.idempotence: false for more than 5 requests in flight; an idempotent "
-                           "producer sends at most 5"),
-                warning_if(product.is_given("delivery.timeout.ms") &&
-                               product.duration("delivery.timeout.ms") < attempt(product),
-                           "delivery.timeout.ms",
-                           "Kafka requires delivery.timeout.ms to be at least linger.ms plus request.timeout.ms (" +
-                               duration_text(attempt(product)) + ")")};
+        const bool allows_idempotence = product.word("acks") == "all" && product.integer("retries") > 0;
+        const bool is_idempotent = product.boolean("enable.idempotence") && allows_idempotence;
+        return {
+            warning_if(
+                product.is_given("enable.idempotence") && product.boolean("enable.idempotence") && !allows_idempotence,
+                "enable.idempotence", "Kafka requires acks: all and retries above 0 with enable.idempotence"),
+            warning_if(is_idempotent && product.integer(kMaxInFlight) > 5, kMaxInFlight,
+                       "Kafka requires enable.idempotence: false for more than 5 requests in flight; an idempotent "
+                       "producer sends at most 5"),
+            warning_if(
+                product.is_given("delivery.timeout.ms") && product.duration("delivery.timeout.ms") < attempt(product),
+                "delivery.timeout.ms",
+                "Kafka requires delivery.timeout.ms to be at least linger.ms plus request.timeout.ms (" +
+                    duration_text(attempt(product)) + ")")};
       },
       {},
       {{"reconnect.backoff.ms, or that one timeout fails all requests to that broker", "retried"},

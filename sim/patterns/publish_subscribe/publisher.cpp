@@ -48,6 +48,9 @@ const Parameters Publisher::parameters{with_producer({
      "disables transactions. Transactions require `publishes_to` to name a broker group"},
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
      "Time after which the brokers abort a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
+    {"retries", ParameterType::integer, "none", "0..2147483647",
+     "Number of times that a failed batch is sent again. Failures to connect do not count. If unset, only "
+     "`delivery_timeout` ends the retries (Kafka's retries: 2147483647)"},
     {"metadata_age", ParameterType::duration, "5min", "1ms..24h",
      "Interval at which this node asks a broker for the topic's list of partitions, to discover new ones (Kafka's "
      "metadata.max.age.ms: 5min)"},
@@ -60,6 +63,8 @@ std::string Publisher::contradiction(const ParameterValues& values) {
   if (values.form("arrivals").name == "sessions")
     return "a publisher does not support arrivals: sessions; use open-loop or closed-loop arrivals";
   const bool is_idempotent = !values.has("idempotent") || values.boolean("idempotent");
+  if (values.has("retries") && values.integer("retries") == 0 && values.duration("transaction") > Duration())
+    return "transaction requires retries above 0";
   if (values.duration("transaction") > Duration() && (values.word("acks") != "all" || !is_idempotent))
     return "transaction requires acks: all and idempotent: true";
   const auto attributes = AttributeMix::read(values.word("attributes"));
@@ -74,8 +79,8 @@ std::string Publisher::misfit(const GroupSpec& group) {
     return fmt::format("transaction requires a Kafka broker, but '{}' is of kind {}; remove the setting", target->name,
                        target->kind->name);
   if (as_source(*target).make_writer == make_producer_writer) return {};
-  for (const std::string_view path : {"metadata_age", "transaction_timeout"})
-    if (group.values.text(path) != parameters.find(path)->default_text)
+  for (const std::string_view path : {"metadata_age", "transaction_timeout", "retries"})
+    if (group.values.has(path) && group.values.text(path) != parameters.find(path)->default_text)
       return fmt::format("{} does not apply to '{}', which is of kind {}; remove the setting", path, target->name,
                          target->kind->name);
   return {};
@@ -95,6 +100,7 @@ void Publisher::on_start(Context& ctx) {
   if (transaction_ > Duration()) {
     producer_.emplace(values_, values_.duration("metadata_age"), static_cast<ProducerOwner&>(*this));
     producer_->use_topic(slot_of(*broker, topic));
+    if (values_.has("retries")) producer_->limit_retries(values_.integer("retries"));
     producer_->use_transactions(broker->name, values_.duration("transaction_timeout"));
     producer_->start(ctx, ctx.group(broker->name));
   } else {

@@ -152,7 +152,7 @@ bool Producer::on_message(Context& ctx, const Envelope& envelope) {
     on_produced(ctx, *produced);
   } else if (const auto* metadata = envelope.as<Metadata>()) {
     if (!view_.has_requested(envelope.from(), *metadata)) return false;
-    on_metadata(ctx, *metadata);
+    on_metadata(ctx, envelope.from(), *metadata);
   } else if (const auto* answer = envelope.as<TransactionAnswer>(); answer != nullptr && transactions_) {
     on_transaction_answer(ctx, *answer);
   } else {
@@ -161,7 +161,9 @@ bool Producer::on_message(Context& ctx, const Envelope& envelope) {
   return true;
 }
 
-void Producer::on_metadata(Context& ctx, const Metadata& metadata) {
+void Producer::on_metadata(Context& ctx, NodeId broker, const Metadata& metadata) {
+  // A broker that has not registered yet knows no epoch, and would not accept a connection.
+  if (metadata.partitions.front().epoch >= 0) disconnected_.erase(broker);
   view_.on_metadata(ctx, metadata);
   partitions_.resize(static_cast<std::size_t>(view_.partitions() / slot_.count));
   place_waiting(ctx);
@@ -193,9 +195,13 @@ void Producer::on_reset(Context& ctx, NodeId peer) {
   view_.on_reset(ctx, peer);
   // Without acknowledgements, nothing else tells it that a leader is gone.
   if (acks_ == Acks::none && view_.is_of(peer)) view_.refresh(ctx);
+  if (retries_max_) disconnected_.insert(peer);
   for (Partition& one : partitions_)
-    for (Batch& batch : one.batches)
-      if (batch.number != 0 && batch.asked == peer) fail(ctx, batch, Span::End::reset, Name(name_of(Failure::reset)));
+    for (Batch& batch : one.batches) {
+      if (batch.number == 0 || batch.asked != peer) continue;
+      if (ctx.was_refused()) --batch.failures;
+      fail(ctx, batch, Span::End::reset, Name(name_of(Failure::reset)));
+    }
   if (transactions_) transactions_->ask_again(ctx, peer);
   work(ctx);
 }
@@ -210,9 +216,13 @@ void Producer::work(Context& ctx) {
     std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
     while (!batches.empty() && batches.front().expires <= now)
       end(ctx, n, 0, batches.front().attempts > 0 ? Outcome::info : Outcome::failed);
-    for (Batch& batch : batches) {
-      if (batch.attempts == 0) break;
-      if (batch.number != 0 && batch.late <= now) fail(ctx, batch, Span::End::timeout, kRequestTimeout);
+    for (std::size_t at = 0; at < batches.size() && batches[at].attempts > 0; ++at) {
+      Batch& batch = batches[at];
+      if (batch.number != 0 && batch.late <= now) {
+        if (retries_max_) disconnected_.insert(batch.asked);
+        fail(ctx, batch, Span::End::timeout, kRequestTimeout);
+      }
+      if (is_exhausted(batch)) end(ctx, n, at--, Outcome::info);
     }
   }
   if (transactions_) work_on_transaction(ctx);
@@ -270,7 +280,8 @@ void Producer::send_ready(Context& ctx, std::int32_t n) {
       if (is_idempotent_ &&
           std::cmp_greater_equal(batch.ordinal - batches.front().ordinal, ProducerStates::kBatchesKept))
         return;
-      if (view_.leader_of(global(n)) == kNoNode) return view_.refresh(ctx);
+      if (const NodeId leader = view_.leader_of(global(n)); leader == kNoNode || disconnected_.contains(leader))
+        return view_.refresh(ctx);
       if (transactions_ && !transactions_->covers(ctx, global(n))) return;
       send(ctx, n, batch);
       if (acks_ == Acks::none) {
@@ -350,7 +361,8 @@ void Producer::end_logged(const Context& ctx, Batch& batch, Span::End end, Name 
 
 void Producer::fail(Context& ctx, Batch& batch, Span::End end, Name reason) {
   end_logged(ctx, batch, end, reason);
-  log_messages(ctx, batch, Span::Role::wait, batch.asked);
+  ++batch.failures;
+  if (!is_exhausted(batch)) log_messages(ctx, batch, Span::Role::wait, batch.asked);
   batch.number = 0;
   const auto [first, longest] = retry_.backoff;
   const Duration drawn = std::min(batch.backoff.next(retry_, ctx.random(client::kBackoffDraws)), longest);

@@ -3,7 +3,7 @@
 //   collecting --linger over, or full--> waiting --sent--> in flight --acknowledged--> published
 //                                           ^                 | refused, or no answer in time
 //                                           +----- pause -----+
-//   older than the delivery timeout: given up
+//   older than the delivery timeout, or out of retries: given up
 //
 // An idempotent producer numbers its batches, so that the broker stores none twice and none before its predecessor.
 // Without that a batch that is sent again may come twice, or after later ones. Where the leader lacks a batch
@@ -16,6 +16,7 @@
 #include <cstdint>
 #include <deque>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -53,6 +54,11 @@ class Producer {
   void use_topic(TopicSlot slot) { slot_ = slot; }
   // To be called before start(). Retries keep the order of the batches, but the topic stores them again.
   void allow_duplicates() { is_deduplicated_ = false; }
+  // To be called before start(). Without retries, the producer is not idempotent.
+  void limit_retries(std::int64_t retries) {
+    retries_max_ = retries;
+    is_idempotent_ = is_idempotent_ && retries > 0;
+  }
   // To be called before start(): `topic` is the group of the brokers, `timeout` what a transaction may take.
   void use_transactions(const std::string& topic, Duration timeout) {
     transactions_.emplace(topic, timeout, request_timeout_);
@@ -88,6 +94,7 @@ class Producer {
     std::int64_t number = 0;            // of the attempt that is in flight; 0: none is
     std::int64_t ordinal = 0;           // among all batches of its partition
     std::int32_t attempts = 0;
+    std::int64_t failures = 0;  // of the attempts that had a connection
     Bytes size = 0;  // of its messages
     NodeId asked = kNoNode;
     Instant ready;    // to be sent from then on: the linger or the pause is over
@@ -109,7 +116,7 @@ class Producer {
 
   // The brokers' number of the topic's partition `n`.
   std::int32_t global(std::int32_t n) const { return n * slot_.count + slot_.index; }
-  void on_metadata(Context& ctx, const Metadata& metadata);
+  void on_metadata(Context& ctx, NodeId broker, const Metadata& metadata);
   void on_transaction_answer(Context& ctx, const TransactionAnswer& answer);
   void place(Context& ctx, const Pending& pending);
   void place_waiting(Context& ctx);
@@ -117,6 +124,7 @@ class Producer {
   void send(Context& ctx, std::int32_t n, Batch& batch);
   void on_produced(Context& ctx, const Produced& produced);
   void fail(Context& ctx, Batch& batch, Span::End end, Name reason);
+  bool is_exhausted(const Batch& batch) const { return retries_max_ && batch.failures > *retries_max_; }
   static void log_messages(const Context& ctx, Batch& batch, Span::Role role, NodeId broker);
   static void end_logged(const Context& ctx, Batch& batch, Span::End end, Name reason = {});
   void end(Context& ctx, std::int32_t n, std::size_t place, Outcome outcome);
@@ -127,7 +135,7 @@ class Producer {
   void await(Context& ctx);
 
   const Acks acks_;
-  const bool is_idempotent_;
+  bool is_idempotent_;
   const Duration linger_, request_timeout_, delivery_timeout_, metadata_timeout_;
   const bool fills_until_sent_, retries_like_kafka_;
   const Bytes batch_size_;
@@ -137,6 +145,9 @@ class Producer {
   ProducerOwner& owner_;
 
   bool is_deduplicated_ = true;
+  std::optional<std::int64_t> retries_max_;
+  // Kafka spends no retry on a broker until it has reconnected. Without a limit, the retries stand for those attempts.
+  std::set<NodeId> disconnected_;
   TopicSlot slot_;
   TopicView view_;
   std::int64_t id_ = 0;

@@ -26,6 +26,7 @@ class ProducerWriter final : public TopicWriter, private ProducerOwner {
         owner_(owner),
         producer_(producer_settings(settings.values), metadata_age_of(settings.values), *this) {
     producer_.use_topic(slot_of(*settings.broker, settings.topic));
+    if (settings.values.has("retries")) producer_.limit_retries(settings.values.integer("retries"));
     // Cloud Pub/Sub has no idempotent publisher.
     if (settings.broker->kind->name == "topic" && !settings.values.has("idempotent")) producer_.allow_duplicates();
   }
