@@ -35,11 +35,11 @@ faults:
   - { id: encoders-die, at: 60s, crash: encoder-2 and encoder-3 }
 
 variants:
-  - { id: deadline, title: Short fixed leases, set: { system.encoder.extension: deadline } }
-  - { id: learned, title: Long adaptive leases, set: { system.encoder.extension: learned } }
+  - { id: deadline, title: Short fixed leases, set: { system.encoder.extension_max: 1s } }
+  - { id: learned, title: Long adaptive leases, set: { system.encoder.extension_max: 10min } }
 
 knobs:
-  - { path: system.encoder.extension_max, label: Maximum extension, values: [2s, 10s, 10min] }
+  - { path: system.encoder.extension_max, label: Maximum extension, values: [1s, 2s, 10s, 10min] }
 
 expect:
   - { invariants: all }

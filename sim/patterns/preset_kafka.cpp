@@ -142,9 +142,7 @@ Preset kafka_producer() {
         [](Product product) {
           const Duration longest = product.duration("retry.backoff.max.ms");
           return range_text(std::min(product.duration("retry.backoff.ms"), longest), longest);
-        }},
-       {"retry_timing", "kafka"},
-       {"batch_until", "sent"}},
+        }}},
       [](Product product) -> Objections {
         const bool allows_idempotence = product.word("acks") == "all" && product.integer("retries") > 0;
         const bool is_idempotent = product.boolean("enable.idempotence") && allows_idempotence;

@@ -31,7 +31,6 @@ std::string longest_extension_text(Product product, Duration fallback) {
 
 std::vector<PresetValue> pubsub_values() {
   return {{"create_subscription", "at-start"},
-          {"extension", "learned"},
           {"workers", "max_workers,max_messages",
            [](Product product) {
              const std::int64_t busy = std::min(product.integer("max_workers"), product.integer("max_messages"));
@@ -45,8 +44,9 @@ std::vector<PresetValue> pubsub_values() {
            }},
           {"extension_min", kExtensionMin,
            [](Product product) {
-             const bool is_set = is_pulled(product) && product.duration(kExtensionMin) > Duration();
-             return is_set ? duration_text(shortest_extension(product)) : "";
+             if (!is_pulled(product) || product.duration("max_lease_duration") == Duration()) return std::string();
+             const Duration most = product.has("extension_max") ? product.duration("extension_max") : Duration::max();
+             return duration_text(std::min(shortest_extension(product), most));
            }},
           {"extension_max", kExtensionMax,
            [](Product product) { return longest_extension_text(product, Duration::seconds(600)); }}};
@@ -69,6 +69,7 @@ Preset cloud_pubsub() {
            {"retain_acked_messages", "false", "", "retain_acked"},
            {"enable_message_ordering", "false", "", "ordering"},
            {"enable_exactly_once_delivery", "false", "", "exactly_once"},
+           {"", "none", "", "extension_max"},
            {"", "pull", "", "delivery"}},
           pubsub_values(),
           nullptr,

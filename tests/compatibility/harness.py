@@ -81,4 +81,8 @@ class ProgramTest(unittest.TestCase):
 
     def unpack_scenarios(self, release):
         self.unpack_archive(f"scenarios.{release}", release)
-        return self.folder / release / "scenarios"
+        scenarios = self.folder / release / "scenarios"
+        for file in scenarios.glob("*/learned-deadline.yaml"):  # the changelog's step for `extension`
+            file.write_text(file.read_text().replace("extension: deadline", "extension_max: 1s")
+                            .replace("extension: learned", "extension_max: 10min"))
+        return scenarios

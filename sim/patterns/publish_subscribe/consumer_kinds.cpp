@@ -114,8 +114,7 @@ NodeKind subscriber_kind() {
                             "dead_letters_to", "ordering", "filter"},
           .follows = kSubscriberFollows,
           .count = against(harms::kBacklog, "<count*2>"),
-          .conditions = {{"max_outstanding max_lease extension extension_min extension_max", "delivery: pull"},
-                         {"extension_max", "extension: learned"}},
+          .conditions = {{"max_outstanding max_lease extension_min extension_max", "delivery: pull"}},
           .risks = {{LossCause::gone, 170, "expired", "retention", "", "expired",
                      "limits how long the topic keeps a message", false, Risk::When::expired}}};
 }

@@ -52,7 +52,7 @@ inline constexpr FollowedProduct kSubscriberFollows[] = {
     {.product = "Google Cloud Pub/Sub API v1 with the Python client library 2",
      .checked = "documentation, and the library's source for leases; not run",
      .not_modelled = "flow control by bytes; unary pull; export subscriptions. The defaults of `workers`, "
-                     "`ack_deadline`, `extension`, `retain_acked` and `create_subscription` differ from the product's "
+                     "`ack_deadline`, `retain_acked` and `create_subscription` differ from the product's "
                      "unless you set `like: pubsub`"}};
 
 inline constexpr FollowedProduct kMqttBrokerFollows[] = {

@@ -98,7 +98,7 @@
   definition: "A subscriber's request to postpone the acknowledgement deadline of a message that it still holds."
   synonyms: [deadline extension, modack]
   related: [lease management, message lease]
-  see: [subscriber.max_lease, subscriber.extension]
+  see: [subscriber.max_lease, subscriber.extension_max]
 - term: push backoff
   definition: "A pause of all deliveries of a push subscription after one has failed. It grows with the failure rate."
   see: [subscriber.delivery, push_paused]

@@ -21,8 +21,8 @@ struct RemovedSetting {
 constexpr RemovedSetting kRemovedSettings[] = {
     {"shard", "cron", "a Redis shard always checks its peers every 100ms"},
     {"etcd zookeeper", "random_phase", "the checks for expiry always have a random phase"},
-    {"publisher", "retry_timing", "retries are always timed as in Kafka"},
-    {"publisher", "batch_until", "a batch always fills until it is sent"},
+    {"publisher relay", "retry_timing", "retries are always timed as in Kafka"},
+    {"publisher relay", "batch_until", "a batch always fills until it is sent"},
     {"subscriber", "extension", "leases are always extended as in Google's client libraries"}};
 
 bool refuse_removed_key(LoadContext& load, const YamlNode& group, std::string_view key, Place place) {

@@ -241,17 +241,19 @@ TEST_CASE("the push window doubles per round up to 3000, then grows by one, and 
   CHECK(window.size() == 1501);
 }
 
-TEST_CASE("a learned extension is requested on receipt, and has the libraries' minimum whatever the deadline") {
-  CHECK(SubscriberRig({{"extension", "learned"}, {"ack_deadline", "300s"}}).extension() == 10_s);
-  CHECK(SubscriberRig({{"extension", "learned"}, {"exactly_once", "true"}}).extension() == 60_s);
-  CHECK(SubscriberRig({{"extension", "learned"}, {"extension_min", "2s"}}).extension() == 2_s);
-  CHECK(SubscriberRig({{"extension", "learned"}, {"extension_max", "3s"}}).extension() == 3_s);
-  CHECK(SubscriberRig({{"extension", "learned"}, {"max_lease", "0ms"}}).extension() == 0_s);
-  CHECK(SubscriberRig({{"extension", "deadline"}}).extension() == 0_s);
+TEST_CASE("an extension is requested on receipt, unless the message already has that deadline") {
+  CHECK(SubscriberRig({{"ack_deadline", "30min"}}).extension() == 0_s);
+  CHECK(SubscriberRig({{"exactly_once", "true"}}).extension() == 60_s);
+  CHECK(SubscriberRig({{"extension_min", "2s"}}).extension() == 2_s);
+  CHECK(SubscriberRig({{"extension_max", "3s"}}).extension() == 3_s);
+  CHECK(SubscriberRig({{"exactly_once", "true"}, {"max_lease", "0ms"}}).extension() == 0_s);
+  SubscriberRig hasty({{"ack_deadline", "1s"}});
+  hasty.node.fire("leases-due");
+  CHECK(hasty.extension() == 1_s);
 }
 
-TEST_CASE("a learned extension is renewed at random, before 90% of it has passed") {
-  SubscriberRig rig({{"extension", "learned"}});
+TEST_CASE("an extension is renewed at random, before 90% of it has passed") {
+  SubscriberRig rig({{"ack_deadline", "10s"}});
   std::set<Duration> waits;
   for (int n = 0; n < 100; ++n) {
     const Instant before = rig.run.now;
@@ -270,8 +272,8 @@ TEST_CASE("a subscriber accepts the values that its help quotes, and rejects set
   };
   CHECK(objection({{"ack_deadline", "30min"}, {"retry_backoff", "0s..600s"}, {"retention", "96h"}}).empty());
   CHECK(objection({{"delivery", "push"}, {"workers", "2000"}}).empty());
-  CHECK_FALSE(objection({{"extension_min", "5s"}}).empty());
-  CHECK_FALSE(objection({{"extension", "learned"}, {"extension_min", "11min"}}).empty());
+  CHECK_FALSE(objection({{"extension_min", "5s"}, {"max_lease", "0ms"}}).empty());
+  CHECK_FALSE(objection({{"extension_min", "11min"}, {"extension_max", "10min"}}).empty());
   CHECK_FALSE(objection({{"late_acks", "accepted"}, {"exactly_once", "true"}}).empty());
 }
 

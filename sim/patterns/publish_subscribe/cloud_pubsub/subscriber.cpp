@@ -25,11 +25,14 @@ constexpr Name kMessageWorked{"message-worked"};  // the work on a message is ov
 constexpr Name kAcknowledgeDue{"acknowledge-due"};
 constexpr Name kCallsDue{"calls-due"};  // failed calls are retried
 
-// The minimum defaults to that of the client libraries, but never exceeds the maximum.
+// With the default deadline, these are the limits of the client libraries.
 DurationRange extension_range(const ParameterValues& values) {
-  const Duration max = values.duration("extension_max");
-  if (values.has("extension_min")) return {values.duration("extension_min"), max};
-  return {std::min(max, Duration::seconds(values.boolean("exactly_once") ? 60 : 10)), max};
+  Duration low = values.duration("ack_deadline");
+  if (values.boolean("exactly_once") && low == Duration::seconds(10)) low = Duration::seconds(60);
+  if (values.has("extension_min")) low = values.duration("extension_min");
+  const Duration high =
+      values.has("extension_max") ? values.duration("extension_max") : std::max(low, Duration::seconds(600));
+  return {std::min(low, high), high};
 }
 
 NodeId linked_node(const Context& ctx, const ParameterValues& values, std::string_view link) {
@@ -85,20 +88,15 @@ const Parameters Subscriber::parameters{
      "its ordering key. With 0ms, the deadline is never extended (Cloud "
      "Pub/Sub client libraries: 60min; SQS: ChangeMessageVisibility)",
      against(harms::kRepeats, "60min", "0ms: never extends a deadline|extends deadlines while it works")},
-    {"extension", ParameterType::choice, "deadline", "deadline|learned",
-     "How a subscriber extends the acknowledgement deadline of a message. deadline: by `ack_deadline`, at every half "
-     "of it; learned: as the Cloud Pub/Sub client libraries do, by the 99th percentile of the times taken to "
-     "acknowledge earlier messages, on receipt and then at random before 90% of the extension has passed",
-     against(harms::kBacklog | harms::kRepeats, "learned",
-             "deadline: extends leases in short fixed steps[, and a crashed node holds its messages for one step]|"
-             "learned: extends leases by its p99 work time[, and a crashed node holds its messages for that long]")},
     {"extension_min", ParameterType::duration, "none", "1ms..1h",
-     "Minimum time by which a subscriber extends a deadline in one step, regardless of `ack_deadline`; requires "
-     "`extension: learned`. If unset, 10s, or 60s with `exactly_once`, but at most `extension_max` (Cloud Pub/Sub: "
+     "Minimum length of a lease extension. If unset, it is `ack_deadline`, but 60s instead of 10s with `exactly_once` "
+     "(Cloud Pub/Sub: "
      "min_duration_per_lease_extension)"},
-    {"extension_max", ParameterType::duration, "10min", "1ms..1h",
-     "Maximum time by which a subscriber extends a message's acknowledgement deadline in one step; used only with "
-     "`extension: learned`"},
+    {"extension_max", ParameterType::duration, "none", "1ms..1h",
+     "Maximum length of a lease extension. Within these limits, it is the 99th percentile of the times taken to "
+     "acknowledge earlier messages. If unset, 10min or a longer minimum (Cloud Pub/Sub: "
+     "max_duration_per_lease_extension)",
+     described_as("extends leases by up to {0}[, and a crashed node holds its messages for that long]")},
     {"exactly_once", ParameterType::boolean, "false", "",
      "Whether the topic persists and confirms each acknowledgement, so that only a seek redelivers a confirmed "
      "message. An unacknowledged message is not redelivered before its deadline, unless the subscriber returns it, the "
@@ -167,9 +165,9 @@ std::string Subscriber::contradiction(const ParameterValues& values) {
   if (values.boolean("sequenced_dead_letters") && !values.boolean("ordering"))
     return "sequenced_dead_letters requires ordering: true";
   if (values.has("extension_min")) {
-    if (is_pushed || values.word("extension") != "learned" || values.duration("max_lease") == Duration())
-      return "extension_min requires extension: learned, delivery: pull and a max_lease above 0ms";
-    if (values.duration("extension_min") > values.duration("extension_max"))
+    if (is_pushed || values.duration("max_lease") == Duration())
+      return "extension_min requires delivery: pull and a max_lease above 0ms";
+    if (values.has("extension_max") && values.duration("extension_min") > values.duration("extension_max"))
       return "extension_min must not exceed extension_max";
   }
   if (std::string text = FailurePolicy::contradiction(values); !text.empty()) return text;
@@ -212,12 +210,11 @@ Subscribe Subscriber::subscription_of(const Context& ctx, const ParameterValues&
 }
 
 SubscriptionClient::Settings Subscriber::settings(Context& ctx) const {
-  const bool learns = values_.word("extension") == "learned";
   const NodeId group = values_.word("subscription") == "own" ? ctx.self() : ctx.peers().front();
   return {.topic = linked_node(ctx, values_, "subscribes_to"),
           .subscription = subscription_of(ctx, values_, group),
           .lease_max = values_.duration("max_lease"),
-          .learned_extension = learns ? std::optional(extension_range(values_)) : std::nullopt,
+          .extension = extension_range(values_),
           .shares_connection = values_.has("connection_of")};
 }
 

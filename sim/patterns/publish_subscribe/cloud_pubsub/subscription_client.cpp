@@ -43,14 +43,15 @@ SubscriptionClient::Slot SubscriptionClient::hold(Context& ctx, const Deliver& d
   reconnect_backoff_ = {};
   const Slot slot = held_.add(delivered);
   leases_[slot] = {ctx.clock(), waits_for_key ? Instant::max() : ctx.clock() + settings_.lease_max};
-  if (settings_.learned_extension && extends_leases()) extend_lease(ctx, slot);
+  // The libraries extend a lease on receipt. That is needless if the message already has this deadline.
+  if (extends_leases() && extension_ != settings_.subscription.rules.deadline) extend_lease(ctx, slot);
   return slot;
 }
 
 void SubscriptionClient::release(Context& ctx, Slot slot, Acknowledge::Verdict verdict) {
   const Deliver delivered = held_.take(slot);
   const Instant received = leases_.extract(slot).mapped().received;
-  if (settings_.learned_extension) processing_times_.add((ctx.clock() - received).nanoseconds());
+  processing_times_.add((ctx.clock() - received).nanoseconds());
   const Acknowledge acknowledge = response_to(delivered, verdict);
   if (settings_.subscription.rules.is_exactly_once && verdict == Acknowledge::Verdict::ack)
     unconfirmed_[delivered.receipt.number] = acknowledge;
@@ -81,15 +82,12 @@ void SubscriptionClient::on_reset(Context& ctx, NodeId peer) {
 
 // The libraries wait between 10 ms and 90% of the lease (google-cloud-pubsub for Python, leaser.py).
 void SubscriptionClient::renew_leases(Context& ctx) {
-  extension_ = settings_.subscription.rules.deadline;
-  Duration wait = extension_ / 2;
-  if (const auto& range = settings_.learned_extension) {
-    extension_ =
-        std::clamp(Duration::nanoseconds(processing_times_.quantile(Quantile{99, 100})), range->low, range->high);
-    const Duration shortest = std::min(Duration::milliseconds(10), extension_ / 2);
-    const auto spread = static_cast<double>((extension_ * 9 / 10 - shortest).nanoseconds());
-    wait = shortest + Duration::nanoseconds(static_cast<std::int64_t>(spread * ctx.random(kLeaseDraws).uniform()));
-  }
+  extension_ = std::clamp(Duration::nanoseconds(processing_times_.quantile(Quantile{99, 100})), settings_.extension.low,
+                          settings_.extension.high);
+  const Duration shortest = std::min(Duration::milliseconds(10), extension_ / 2);
+  const auto spread = static_cast<double>((extension_ * 9 / 10 - shortest).nanoseconds());
+  const Duration wait =
+      shortest + Duration::nanoseconds(static_cast<std::int64_t>(spread * ctx.random(kLeaseDraws).uniform()));
   lease_timer_ = ctx.set_timer(kLeasesDue, wait);
   for (const auto& [slot, lease] : leases_)
     if (ctx.clock() < lease.ends) extend_lease(ctx, slot);

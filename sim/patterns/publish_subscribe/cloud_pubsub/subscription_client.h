@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
 
 #include "core/context.h"
 #include "core/slab.h"
@@ -22,10 +21,8 @@ class SubscriptionClient {
     NodeId topic = kNoNode;
     Subscribe subscription = {};
     Duration lease_max = Duration::seconds(3600);  // total time for which a lease is extended
-    // If set, leases follow the client libraries: they last for the 99th percentile of the processing times, within
-    // this range, and are extended on receipt and at random intervals. Otherwise they last for the acknowledgement
-    // deadline and are extended at half of it.
-    std::optional<DurationRange> learned_extension = {};
+    // An extension lasts for the 99th percentile of the processing times, within this range.
+    DurationRange extension = {Duration::seconds(10), Duration::seconds(600)};
     bool shares_connection = false;  // with a publisher
   };
 

@@ -52,13 +52,9 @@ const std::vector<Parameter>& Producer::parameters() {
       {"delivery_timeout", ParameterType::duration, "120s", "1ms..24h",
        "Total time allowed to publish a message, including retries (Kafka's delivery.timeout.ms: 120s)"},
       {"retry_backoff", ParameterType::duration_range, "100ms..1s", "0ms..1h",
-       "Minimum and maximum backoff between publish attempts (Kafka's retry.backoff.ms and retry.backoff.max.ms: "
+       "Minimum and maximum backoff between publish attempts, with a jitter of 20%. A retry to a new leader does not "
+       "wait (Kafka's retry.backoff.ms and retry.backoff.max.ms: "
        "100ms..1s)"},
-      {"retry_timing", ParameterType::choice, "equal", "equal|kafka",
-       "equal: a retry waits for 50% to 100% of its backoff. kafka: for 80% to 120%, up to the maximum, and no longer "
-       "once the partition has a new leader"},
-      {"batch_until", ParameterType::choice, "linger", "linger|sent",
-       "How long a batch with room accepts messages: until its linger time ends, or until it is sent, as in Kafka"},
       {"metadata_timeout", ParameterType::duration, "none", "0ms..24h",
        "Replaces `delivery_timeout` until the producer has learnt the topic's partitions (Kafka's max.block.ms: 60s)"},
   };
@@ -73,13 +69,10 @@ Producer::Producer(const ParameterValues& values, Duration age_max, ProducerOwne
       request_timeout_(values.duration("request_timeout")),
       delivery_timeout_(values.duration("delivery_timeout")),
       metadata_timeout_(values.has("metadata_timeout") ? values.duration("metadata_timeout") : delivery_timeout_),
-      fills_until_sent_(values.word("batch_until") == "sent"),
-      retries_like_kafka_(values.word("retry_timing") == "kafka"),
       batch_size_(values.size("batch_size")),
       message_size_(values.distribution("message_size")),
       in_flight_max_(values.integer("in_flight")),
-      retry_{std::numeric_limits<std::int64_t>::max(), values.duration_range("retry_backoff"),
-             retries_like_kafka_ ? Jitter::grpc : Jitter::equal},
+      retry_{std::numeric_limits<std::int64_t>::max(), values.duration_range("retry_backoff"), Jitter::grpc},
       owner_(owner),
       view_(request_timeout_, age_max) {}
 
@@ -127,7 +120,7 @@ void Producer::place(Context& ctx, const Pending& pending) {
   const Instant now = ctx.clock();
   constexpr Name kMessageSizes{"message-size"};
   const Bytes size = message_size_.next(ctx, kMessageSizes);
-  bool is_open = !batches.empty() && batches.back().attempts == 0 && (fills_until_sent_ || batches.back().ready > now);
+  bool is_open = !batches.empty() && batches.back().attempts == 0;
   if (is_open && batches.back().size + size > batch_size_) {
     batches.back().ready = std::min(batches.back().ready, now);
     is_open = false;
@@ -274,7 +267,7 @@ void Producer::send_ready(Context& ctx, std::int32_t n) {
     Batch& batch = batches[at];
     if (batch.number == 0) {
       // Kafka 4.0, RecordAccumulator.shouldBackoff.
-      const bool skips_backoff = retries_like_kafka_ && batch.attempts > 0 && batch.asked != view_.leader_of(global(n));
+      const bool skips_backoff = batch.attempts > 0 && batch.asked != view_.leader_of(global(n));
       if (batch.ready > ctx.clock() && !skips_backoff) return;
       // The leader must still recognise the oldest batch, should that be sent again.
       if (is_idempotent_ &&
@@ -367,7 +360,7 @@ void Producer::fail(Context& ctx, Batch& batch, Span::End end, Name reason) {
   const auto [first, longest] = retry_.backoff;
   const Duration drawn = std::min(batch.backoff.next(retry_, ctx.random(client::kBackoffDraws)), longest);
   // Kafka 4.0, ExponentialBackoff.java: a backoff that cannot grow has no jitter.
-  batch.ready = ctx.clock() + (retries_like_kafka_ && first == longest ? longest : drawn);
+  batch.ready = ctx.clock() + (first == longest ? longest : drawn);
   view_.refresh(ctx);
 }
 

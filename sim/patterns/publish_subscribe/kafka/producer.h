@@ -137,7 +137,6 @@ class Producer {
   const Acks acks_;
   bool is_idempotent_;
   const Duration linger_, request_timeout_, delivery_timeout_, metadata_timeout_;
-  const bool fills_until_sent_, retries_like_kafka_;
   const Bytes batch_size_;
   const MessageSize message_size_;
   const std::int64_t in_flight_max_;

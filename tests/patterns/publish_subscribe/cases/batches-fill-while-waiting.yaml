@@ -3,17 +3,13 @@ title: A Kafka producer keeps up over a slow link, because a waiting batch still
 run_for: 5s
 system:
   news: { kind: broker }
-  shop: { kind: publisher, like: kafka, publishes_to: news, arrivals: constant rate=100/s, max.in.flight.requests.per.connection: 1 }
+  shop: { kind: publisher, publishes_to: news, arrivals: constant rate=100/s, in_flight: 1 }
   user: { kind: client, arrivals: constant rate=100/s, mix: { put: 100% }, calls: { db: { timeout: 1s } } }
   db: { kind: database }
-  capture: { kind: relay, follows: db, reads: capture, publishes_to: news, in_flight: 1, batch_until: sent }
+  capture: { kind: relay, follows: db, reads: capture, publishes_to: news, in_flight: 1 }
 faults:
   - { at: 0s, delay: shop -> news, by: 100ms }
   - { at: 0s, delay: capture -> news, by: 100ms }
-variants:
-  - { id: sent }
-  - { id: linger, set: { system.shop.batch_until: linger } }
 expect:
   - { invariants: all }
-  - { metric: latency, stat: max, of: shop, at_most: 220ms, variant: sent }
-  - { metric: latency, stat: max, of: shop, at_least: 3s, variant: linger }
+  - { metric: latency, stat: max, of: shop, at_most: 220ms }
