@@ -57,6 +57,9 @@ Preset kafka_broker() {
        {"log.retention.ms", "168h", "ms", "", duration, "0ms.. -1=unlimited"},
        {"log.retention.minutes", "168h", "min", "", duration, "0ms.. -1=unlimited"},
        {"log.retention.hours", "168h", "h", "", duration, "0ms.. -1=unlimited"},
+       {"log.retention.check.interval.ms", "5min", "ms", "retention_check"},
+       also_named("log.segment.bytes", {"segment.bytes", "1GiB", "B", "segment_size", size, "1MiB..2GiB"}),
+       also_named("log.roll.ms", {"segment.ms", "168h", "ms", "segment_time"}),
        {"offsets.retention.minutes", "168h", "min", "offsets_retention", duration, "1min.."},
        {"offsets.retention.check.interval.ms", "10min", "ms", "offsets_retention_check"},
        {"auto.leader.rebalance.enable", "true", "", "auto_leader_rebalance"},
@@ -92,8 +95,7 @@ Preset kafka_broker() {
        {"log.retention.hours", "'log.retention.minutes'",
         [](Product product) { return !product.is_given("log.retention.minutes"); }, "beside"},
        {"log.flush.interval.ms", "'flush.ms' or 'flush'", [](Product product) { return !product.is_given("flush.ms"); },
-        "beside"}},
-      {{"log segments, which Kafka deletes only whole and therefore later", "messages_deleted"}}};
+        "beside"}}};
 }
 
 // Kafka 4.0: ProducerConfig.java, KafkaProducer.configureDeliveryTimeout and ExponentialBackoff.java. Metadata.java

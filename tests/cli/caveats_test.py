@@ -40,7 +40,7 @@ class Caveats(ProgramTest):
         self.assertEqual(self.caveats(SYSTEM + "faults: [{ at: 1s, pause: ring-2 }]\n", "--until", "500ms"), "")
 
     def test_an_event(self) -> None:
-        self.assertRegex(self.caveats(SYSTEM, "--set", "system.bus.retention.ms=100"), "^bus: .*segments.*$")
+        self.assertRegex(self.caveats(SYSTEM + "faults: [{ at: 1s, outage: bus, for: 1s }]\n"), "^shop: .*reconnect.*$")
 
     def test_etcd_names_its_lost_leases_only_if_a_disk_stalls_and_there_are_leases(self) -> None:
         for preset in "etcd-3.4", "etcd-3.5":

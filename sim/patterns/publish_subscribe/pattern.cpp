@@ -119,6 +119,7 @@ const std::vector<NodeKind>& kinds() {
        .follows = kBrokerFollows,
        .conditions = {{"leader_imbalance_check", "auto_leader_rebalance"},
                       {"offsets_retention_check", "offsets_retention"},
+                      {"retention_check segment_size segment_time", "retention"},
                       {"unclean_election lag_max", "instances"}},
        .risks = {{LossCause::passed, 60, "log_cut", "", "", "skipped after a truncation",
                   "reuses offsets that the consumer has passed", false, Risk::When::around},

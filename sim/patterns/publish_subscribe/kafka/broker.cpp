@@ -102,6 +102,13 @@ const Parameters Broker::parameters{
      "Age at which messages are deleted, whether consumed or not; checked at each flush. If unset, messages are kept "
      "forever (Kafka's retention.ms: 168h, 7 days)",
      against(harms::kLoss, "none", "deletes messages after {0}")},
+    {"retention_check", ParameterType::duration, "0ms", "0ms..8760h",
+     "Minimum time between two checks for expired messages (Kafka's log.retention.check.interval.ms: 5min)"},
+    {"segment_size", ParameterType::size, "1B", "1B..2GiB",
+     "Size at which a partition begins a new log segment. `retention` deletes a segment only when all its messages "
+     "have expired (Kafka's segment.bytes: 1GiB)"},
+    {"segment_time", ParameterType::duration, "168h", "1ms..8760h",
+     "Age at which a partition begins a new log segment, whatever its size (Kafka's segment.ms: 168h)"},
     {"offsets_retention", ParameterType::duration, "none", "1ms..8760h",
      "Time for which a consumer group without members keeps its committed offsets. After that, its consumers begin at "
      "their `start_from`, and so repeat or skip messages. If unset, offsets are kept forever (Kafka's "
@@ -176,6 +183,8 @@ Broker::Broker(const ParameterValues& values)
       flush_(values.duration("flush")),
       retention_(values.has("retention") ? values.duration("retention") : Duration::max()),
       initial_delay_(values.duration("initial_delay")),
+      retention_check_(values.duration("retention_check")),
+      segment_{values.size("segment_size"), values.duration("segment_time")},
       has_controlled_shutdown_(!values.calls().empty() && values.boolean("controlled_shutdown")),
       values_(values),
       controller_(values_.calls(), *this),

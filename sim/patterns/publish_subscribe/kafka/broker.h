@@ -203,7 +203,8 @@ class Broker : public Node, private CallOwner {
   const std::vector<NameId> topics_;  // one kNoName if they are unnamed
   pubsub::Cluster::Settings cluster_;
   const Duration lag_max_, fetch_wait_, heartbeat_, flush_, retention_;
-  const Duration initial_delay_;
+  const Duration initial_delay_, retention_check_;
+  const pubsub::PartitionLog::SegmentLimits segment_;
   const bool has_controlled_shutdown_;
   const ParameterValues values_;
   CallerSet controller_;  // empty or one
@@ -217,6 +218,7 @@ class Broker : public Node, private CallOwner {
   std::int64_t last_question_ = 0;
   std::int64_t cluster_version_ = -1;
   pubsub::Cluster::Process process_;
+  Instant retention_due_;
   bool is_registered_ = false;
   bool has_stopped_cleanly_ = false;
   bool owes_notice_ = false;            // LeadersChanged, once the controller has responded

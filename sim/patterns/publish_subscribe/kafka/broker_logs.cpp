@@ -103,11 +103,13 @@ void Broker::write(Context& ctx, std::int32_t n, std::size_t from) {
 }
 
 void Broker::delete_old(Context& ctx) {
+  if (ctx.clock() < retention_due_) return;
+  retention_due_ = ctx.clock() + retention_check_;
   if (retention_ > ctx.clock().since_start()) return;
   for (std::int32_t n = 0; n < partitions(); ++n) {
     PartitionLog& log = partition(n).replica.log();
     const Offset begin = log.begin();
-    log.delete_before(ctx.clock() - retention_);
+    log.delete_before(ctx.clock() - retention_, segment_);
     save_log_start(ctx, n);
     if (leads(n) && log.begin() > begin) ctx.record(kMessagesDeleted, kNoNode, n, log.begin() - begin, log.begin());
   }

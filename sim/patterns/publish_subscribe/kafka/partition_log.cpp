@@ -89,10 +89,19 @@ std::vector<BatchPtr> PartitionLog::compact(Storage& storage, Name name, Offset 
   return freed;
 }
 
-void PartitionLog::delete_before(Instant written) {
-  while (deleted_ < batches_.size() && batches_[deleted_]->written < written &&
-         batches_[deleted_]->end() <= high_watermark_)
-    ++deleted_;
+// The log always begins with a segment, so the limits give the later ones.
+void PartitionLog::delete_before(Instant written, const SegmentLimits& segment) {
+  Bytes size = 0;
+  for (std::size_t at = deleted_; at < batches_.size(); ++at) {
+    const MessageBatch& batch = *batches_[at];
+    size += batch.size;
+    if (size > segment.size || batch.written - batches_[deleted_]->written > segment.time) {
+      deleted_ = at;
+      size = batch.size;
+    }
+    if (batch.written >= written || batch.end() > high_watermark_) return;
+  }
+  deleted_ = batches_.size();
 }
 
 void PartitionLog::delete_to(Offset start) {

@@ -42,8 +42,13 @@ class PartitionLog {
   Offset end() const { return batches_.empty() ? 0 : batches_.back()->end(); }
   // What lies before it was deleted: readers do not get it any more.
   Offset begin() const { return deleted_ == batches_.size() ? end() : batches_[deleted_]->first; }
-  // Deletes committed batches that were written before that.
-  void delete_before(Instant written);
+  // A batch begins a new segment if it would exceed either limit (LogSegment.shouldRoll).
+  struct SegmentLimits {
+    Bytes size = 0;
+    Duration time = Duration::max();
+  };
+  // Deletes the segments whose batches are all committed, and were written before that.
+  void delete_before(Instant written, const SegmentLimits& segment);
   // Repeats a deletion of the leader or of an earlier process. What it deletes is therefore committed.
   void delete_to(Offset start);
   Offset high_watermark() const { return high_watermark_; }
