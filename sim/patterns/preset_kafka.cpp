@@ -29,6 +29,16 @@ std::string preferred_assignor(Product product) {
   return classes.empty() ? "" : classes.front().substr(classes.front().rfind('.') + 1);
 }
 
+constexpr std::string_view kClientNames =
+    "bootstrap.servers,client.id,security.protocol,sasl.mechanism,sasl.jaas.config,ssl.truststore.location,"
+    "ssl.truststore.password,ssl.keystore.location,ssl.keystore.password";
+
+// Transactions share the partition of the offsets.
+Objection differs_from_offsets(Product product, std::string_view name, std::string_view modelled) {
+  return not_modelled_if(product.is_given(name) && product.integer(name) != product.integer(modelled), name,
+                         "transactions are stored with the offsets", modelled);
+}
+
 Objection unknown_assignor(Product product) {
   const std::string name = preferred_assignor(product);
   return error_if(
@@ -71,9 +81,24 @@ Preset kafka_broker() {
        {"group.initial.rebalance.delay.ms", "3s", "ms", "initial_delay"},
        {"flush.ms", "30s", "ms", "flush", duration, "0ms.."},
        {"log.flush.interval.ms", "30s", "ms", "", duration, "0ms.."},
-       also_named("log.retention.bytes", without_effect("retention.bytes", "only retention by age is modelled")),
-       also_named("log.cleanup.policy",
-                  without_effect("cleanup.policy", "old messages are always deleted, and never compacted"))},
+       {"transaction.state.log.replication.factor", "3", "", "", integer, "1.."},
+       {"transaction.state.log.min.isr", "2", "", "", integer, "1.."},
+       not_modelled("retention.bytes,log.retention.bytes", "messages are deleted only by age", "retention.ms", "-1"),
+       not_modelled("cleanup.policy,log.cleanup.policy", "no log is compacted", "retention.ms", "delete"),
+       not_modelled("flush.messages,log.flush.interval.messages", "a broker flushes only at intervals", "flush.ms",
+                    "9223372036854775807"),
+       not_modelled("log.roll.hours", "a segment's age is given in milliseconds", "segment.ms", "168"),
+       not_modelled("message.max.bytes,max.message.bytes,socket.request.max.bytes", "no message is too large", "",
+                    "1048576.."),
+       not_modelled("compression.type", "a broker stores what it receives", "", "producer|uncompressed"),
+       not_modelled("broker.rack", "the replicas are on consecutive brokers"),
+       not_modelled("offsets.topic.num.partitions", "one partition holds all offsets", "", "1"),
+       harmless(
+           "process.roles,node.id,broker.id,controller.quorum.voters,controller.quorum.bootstrap.servers,listeners,"
+           "advertised.listeners,inter.broker.listener.name,controller.listener.names,listener.security.protocol.map,"
+           "log.dirs,log.dir,num.network.threads,num.io.threads,num.recovery.threads.per.data.dir,"
+           "socket.send.buffer.bytes,socket.receive.buffer.bytes,auto.create.topics.enable,delete.topic.enable,"
+           "share.coordinator.state.topic.replication.factor,share.coordinator.state.topic.min.isr")},
       {{"min_in_sync", "min.insync.replicas",
         [](Product product) {
           return std::to_string(
@@ -85,7 +110,11 @@ Preset kafka_broker() {
         [](Product product) {
           return duration_text(std::min(product.duration(deciding_name(product, kFlushNames)), Duration::seconds(30)));
         }}},
-      nullptr,
+      [](Product product) -> Objections {
+        return {differs_from_offsets(product, "transaction.state.log.replication.factor",
+                                     "offsets.topic.replication.factor"),
+                differs_from_offsets(product, "transaction.state.log.min.isr", "min.insync.replicas")};
+      },
       {{"leader.imbalance.check.interval.seconds", "'auto.leader.rebalance.enable'",
         [](Product product) { return product.boolean("auto.leader.rebalance.enable"); }},
        {"log.retention.ms,log.retention.minutes,log.retention.hours", "'retention.ms' or 'retention'",
@@ -99,7 +128,7 @@ Preset kafka_broker() {
 }
 
 // Kafka 4.0: ProducerConfig.java, KafkaProducer.configureDeliveryTimeout and ExponentialBackoff.java. Metadata.java
-// waits for the backoff between two updates.
+// waits for the backoff between two updates. The limit of a transaction is the broker's (TransactionCoordinator.scala).
 Preset kafka_producer() {
   static constexpr std::string_view kMaxInFlight = "max.in.flight.requests.per.connection";
   static constexpr auto attempt = [](Product product) {
@@ -123,9 +152,17 @@ Preset kafka_producer() {
        {"max.block.ms", "60s", "ms", "metadata_timeout"},
        {"retry.backoff.ms", "100ms", "ms", "", duration, "0ms.."},
        {"retry.backoff.max.ms", "1s", "ms", "", duration, "0ms.."},
-       without_effect("transactional.id", "`transaction` turns transactions on, and sets their length"),
-       without_effect("buffer.memory", "the producer's buffer has no limit"),
-       without_effect("compression.type", "set `message_size` to the compressed size instead")},
+       {"transaction.max.timeout.ms", "15min", "ms", "", duration, "1ms.."},
+       {"transactional.id", "none"},
+       {"", "0ms", "", "transaction"},
+       not_modelled("buffer.memory", "the producer's buffer has no limit", "", "33554432.."),
+       not_modelled("max.request.size", "no message is too large", "batch.size", "1048576.."),
+       not_modelled("compression.type", "a message keeps its size", "message_size"),
+       not_modelled("partitioner.class,partitioner.ignore.keys", "the key decides the partition", "keys", "false"),
+       not_modelled("reconnect.backoff.ms,reconnect.backoff.max.ms", "a producer reconnects when it retries",
+                    "retry.backoff.ms"),
+       harmless(kClientNames),
+       harmless("key.serializer,value.serializer")},
       // Unless idempotence is asked for, `acks` and `retries` can turn it off.
       {{"idempotent", "enable.idempotence",
         [](Product product) {
@@ -147,19 +184,26 @@ Preset kafka_producer() {
         }}},
       [](Product product) -> Objections {
         const bool allows_idempotence = product.word("acks") == "all" && product.integer("retries") > 0;
-        const bool is_idempotent = product.boolean("enable.idempotence") && allows_idempotence;
+        const bool is_idempotent =
+            product.is_given("enable.idempotence") ? product.boolean("enable.idempotence") : allows_idempotence;
+        const bool has_transactions = product.duration("transaction") > Duration();
+        const Duration longest = product.duration("transaction.max.timeout.ms");
         return {
-            warning_if(
-                product.is_given("enable.idempotence") && product.boolean("enable.idempotence") && !allows_idempotence,
-                "enable.idempotence", "Kafka requires acks: all and retries above 0 with enable.idempotence"),
-            warning_if(is_idempotent && product.integer(kMaxInFlight) > 5, kMaxInFlight,
-                       "Kafka requires enable.idempotence: false for more than 5 requests in flight; an idempotent "
-                       "producer sends at most 5"),
-            warning_if(
+            error_if(is_idempotent && !allows_idempotence, "enable.idempotence",
+                     "Kafka requires acks: all and retries above 0 with enable.idempotence"),
+            error_if(is_idempotent && product.integer(kMaxInFlight) > 5, kMaxInFlight,
+                     "Kafka requires enable.idempotence: false for more than 5 requests in flight; an idempotent "
+                     "producer sends at most 5"),
+            error_if(
                 product.is_given("delivery.timeout.ms") && product.duration("delivery.timeout.ms") < attempt(product),
                 "delivery.timeout.ms",
                 "Kafka requires delivery.timeout.ms to be at least linger.ms plus request.timeout.ms (" +
-                    duration_text(attempt(product)) + ")")};
+                    duration_text(attempt(product)) + ")"),
+            error_if(has_transactions && product.duration("transaction.timeout.ms") > longest, "transaction.timeout.ms",
+                     "a broker refuses a transaction.timeout.ms above " + duration_text(longest) +
+                         "; if yours has another transaction.max.timeout.ms, add it here"),
+            not_modelled_if(!has_transactions && product.word("transactional.id") != "none", "transactional.id",
+                            "an id alone begins no transaction", "transaction")};
       },
       {},
       {{"reconnect.backoff.ms, or that one timeout fails all requests to that broker", "retried"},
@@ -191,9 +235,13 @@ Preset kafka_consumer() {
        {"metadata.max.age.ms", "5min", "ms", "metadata_age", duration, "0=100ms"},
        {"partition.assignment.strategy", "RangeAssignor"},
        {"group.instance.id", "none"},
-       without_effect("group.id", "the instances of this group always form one consumer group"),
-       without_effect("fetch.min.bytes", "a fetch returns as soon as there is a message"),
-       without_effect("fetch.max.wait.ms", "set `fetch_wait` at the broker instead"),
+       not_modelled("fetch.min.bytes", "a fetch returns as soon as there is a message", "", "0..1"),
+       not_modelled("fetch.max.bytes,max.partition.fetch.bytes", "a fetch counts only messages", "max.poll.records",
+                    "1048576.."),
+       not_modelled("group.protocol", "groups use the classic protocol", "partition.assignment.strategy", "classic"),
+       not_modelled("client.rack", "a consumer reads only from leaders"),
+       harmless(kClientNames),
+       harmless("group.id,key.deserializer,value.deserializer,fetch.max.wait.ms,allow.auto.create.topics,check.crcs"),
        {"", "after", "", "commit"}},
       {{"assignor", "partition.assignment.strategy",
         [](Product product) { return translated(preferred_assignor(product), kAssignors); }},
@@ -207,10 +255,10 @@ Preset kafka_consumer() {
                        most = product.duration("group.max.session.timeout.ms");
         const Duration session = product.duration("session.timeout.ms");
         return {unknown_assignor(product),
-                warning_if(session < least || session > most, "session.timeout.ms",
-                           "a broker refuses a session.timeout.ms outside " + range_text(least, most) +
-                               "; if yours has another group.min.session.timeout.ms or group.max.session.timeout.ms, "
-                               "add it here")};
+                error_if(session < least || session > most, "session.timeout.ms",
+                         "a broker refuses a session.timeout.ms outside " + range_text(least, most) +
+                             "; if yours has another group.min.session.timeout.ms or group.max.session.timeout.ms, "
+                             "add it here")};
       },
       {{"auto.commit.interval.ms", "'enable.auto.commit' and 'commit: after'", commits}}};
 }
@@ -218,29 +266,39 @@ Preset kafka_consumer() {
 // PostgresConnectorConfig and CommonConnectorConfig; ChangeEventQueue.poll waits for at most 5s. In Kafka Connect,
 // WorkerConfig and Worker.baseProducerConfigs.
 Preset debezium() {
-  return {"debezium",
-          "relay",
-          "",
-          "The PostgreSQL connector of Debezium 3.4 in Kafka Connect",
-          {{"max.batch.size", "2048", "", "batch", integer, "1..2147483647"},
-           {"poll.interval.ms", "500ms", "ms", "batch_wait", duration, "1ms.."},
-           {"producer.override.enable.idempotence", "false", "", "idempotent"},
-           {"producer.override.max.in.flight.requests.per.connection", "1", "", "in_flight"},
-           {"offset.flush.interval.ms", "60s", "ms", "save_every", duration, "0ms.."},
-           {"snapshot.mode", "initial", "", "", choice, "initial|no_data|when_needed"}},
-          {{"reads", "capture"},
-           {"delivery_timeout", "24h"},
-           {"batch_wait", "poll.interval.ms",
-            [](Product product) {
-              return duration_text(std::min(product.duration("poll.interval.ms"), Duration::seconds(5)));
-            }},
-           {"on_missing_offset", "snapshot.mode",
-            [](Product product) -> std::string {
-              return product.word("snapshot.mode") == "no_data" ? "slot" : "snapshot";
-            }},
-           {"on_lost_position", "snapshot.mode", [](Product product) -> std::string {
-              return product.word("snapshot.mode") == "when_needed" ? "snapshot" : "";
-            }}}};
+  return {
+      "debezium",
+      "relay",
+      "",
+      "The PostgreSQL connector of Debezium 3.4 in Kafka Connect",
+      {{"max.batch.size", "2048", "", "batch", integer, "1..2147483647"},
+       {"poll.interval.ms", "500ms", "ms", "batch_wait", duration, "1ms.."},
+       {"producer.override.enable.idempotence", "false", "", "idempotent"},
+       {"producer.override.max.in.flight.requests.per.connection", "1", "", "in_flight"},
+       {"offset.flush.interval.ms", "60s", "ms", "save_every", duration, "0ms.."},
+       {"snapshot.mode", "initial", "", "", choice, "initial|no_data|when_needed"},
+       not_modelled("connector.class", "only the PostgreSQL connector exists", "",
+                    "io.debezium.connector.postgresql.PostgresConnector"),
+       not_modelled("max.queue.size", "the queue has no limit", "max.batch.size", "8192.."),
+       not_modelled("slot.drop.on.stop", "the slot outlives the connector", "on_lost_position", "false"),
+       not_modelled("heartbeat.interval.ms", "the connector sends no heartbeats", "confirm_every", "0"),
+       not_modelled("skipped.operations,transforms,table.exclude.list", "every change is published as it is", "", "t"),
+       harmless("name,tasks.max,database.hostname,database.port,database.user,database.password,database.dbname,"
+                "topic.prefix,plugin.name,slot.name,publication.name,schema.include.list,table.include.list,"
+                "key.converter,value.converter")},
+      {{"reads", "capture"},
+       {"delivery_timeout", "24h"},
+       {"batch_wait", "poll.interval.ms",
+        [](Product product) {
+          return duration_text(std::min(product.duration("poll.interval.ms"), Duration::seconds(5)));
+        }},
+       {"on_missing_offset", "snapshot.mode",
+        [](Product product) -> std::string {
+          return product.word("snapshot.mode") == "no_data" ? "slot" : "snapshot";
+        }},
+       {"on_lost_position", "snapshot.mode", [](Product product) -> std::string {
+          return product.word("snapshot.mode") == "when_needed" ? "snapshot" : "";
+        }}}};
 }
 
 }  // namespace orrery::products

@@ -267,6 +267,34 @@ TEST_CASE("Envoy's sections set the same as its plain names, and overrides reach
   CHECK_FALSE(changed("health_checks", "none").has("health_check"));
 }
 
+TEST_CASE("the usual settings of Kafka and its clients are accepted in silence, and the others refused") {
+  const std::string broker = "kind: broker, like: kafka, ", transactional = kProducer + "transaction: 1s, ";
+  for (const std::string& group :
+       {broker + "node.id: 1, log.dirs: /data, num.io.threads: 8, offsets.topic.replication.factor: 1, "
+                 "transaction.state.log.replication.factor: 1, transaction.state.log.min.isr: 1, "
+                 "log.segment.bytes: 1073741824, log.retention.check.interval.ms: 300000, log.retention.bytes: -1",
+        kProducer + "client.id: shop, compression.type: none, buffer.memory: 33554432, retries: 2147483647",
+        kProducer + "retries: 0, max.in.flight.requests.per.connection: 9",
+        transactional + "transactional.id: shop, transaction.timeout.ms: 900000",
+        transactional + "transaction.timeout.ms: 1200000, transaction.max.timeout.ms: 1200000",
+        kConsumer + "group.id: mail, fetch.min.bytes: 1, fetch.max.wait.ms: 100, group.protocol: classic"})
+    CHECK(texts_of(load(with_group(group)).warnings).empty());
+  for (const auto& [group, message] : std::vector<std::pair<std::string, std::string>>{
+           {broker + "cleanup.policy: compact", "is not modelled"},
+           {broker + "log.flush.interval.messages: 1", "is not modelled"},
+           {broker + "transaction.state.log.min.isr: 2", "is not modelled"},
+           {kProducer + "transactional.id: shop", "is not modelled"},
+           {kProducer + "buffer.memory: 1024", "is not modelled"},
+           {kConsumer + "fetch.min.bytes: 1024", "is not modelled"},
+           {kProducer + "retries: 0, enable.idempotence: true", "retries above 0"},
+           {transactional + "transaction.timeout.ms: 1200000", "above 900s"}}) {
+    INFO(group);
+    const auto scenario = try_load(with_group(group));
+    REQUIRE_FALSE(scenario);
+    CHECK_THAT(scenario.error().str(), Catch::Contains(message));
+  }
+}
+
 TEST_CASE("a knob takes the product's values") {
   const Scenario scenario = load(with_group("kind: broker, like: kafka") +
                                  "knobs:\n  - { path: system.one.retention.ms, values: [-1, 1000] }\n"
