@@ -24,6 +24,8 @@ EXIT_CODES = {
     ("f0f4e28", "publish-subscribe/last-will"): 1,
     ("d752f762", "deployment/rollout-drops"): 1,
 }
+# A corrected model has changed these runs of the latest release.
+CORRECTED = {"composed/shop"}
 
 
 def with_inputs(file):
@@ -89,7 +91,7 @@ class ReleasedFiles(UpgradeTest):
             report = self.json("run", file, codes=(EXIT_CODES[release, name],))
         else:
             report = self.check_passes_after_upgrade(file)
-        if release == RELEASES[-1] and (expected := released_fingerprints(release, name)):
+        if release == RELEASES[-1] and name not in CORRECTED and (expected := released_fingerprints(release, name)):
             self.assertEqual([run["fingerprint"] for run in report["runs"]], expected)
 
     def check_lessons(self, release, folder):
