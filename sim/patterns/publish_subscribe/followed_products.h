@@ -11,19 +11,20 @@ inline constexpr FollowedProduct kBrokerFollows[] = {
                 "documentation and source for replication, shutdown, the expiry of offsets and the defaults",
      .not_modelled =
          "settings for individual topics; compaction; size-based retention; replica reassignment; compression; quotas; "
-         "the KIP-848 group protocol. One partition holds all offsets and transactions, and consumers rejoin their "
-         "group when its leader changes. Writes reach the disk every second unless `flush` is set"}};
+         "the KIP-848 group protocol. One partition holds all offsets and transactions. Without a controller, it has "
+         "one "
+         "replica, and a restarted broker serves at once. Writes reach the disk every second unless `flush` is set"}};
 
 inline constexpr FollowedProduct kControllerFollows[] = {
     {.product = "Apache Kafka 4.1 in KRaft mode",
      .checked = "documentation and source; not run",
-     .not_modelled = "eligible leader replicas; unclean election as an admin command; fetch-based replication of the "
+     .not_modelled = "unclean election as an admin command; fetch-based replication of the "
                      "metadata log. The controller is a standard Raft group, and acts only when a broker calls it"}};
 
 inline constexpr FollowedProduct kPublisherFollows[] = {
     {.product = "Apache Kafka 4.1 Java producer",
      .checked = "recorded traces of 4.1.2 for the partitioner; documentation and source for retries and the defaults",
-     .not_modelled = "messages without a key; compression; buffer.memory; a limit on the number of retries"},
+     .not_modelled = "messages without a key; compression; buffer.memory"},
     {.product = "Google Cloud Pub/Sub API v1 publishers",
      .checked = "documentation; not run",
      .not_modelled = "the client libraries' batching, timeouts and flow control: Kafka's settings apply instead",
@@ -51,7 +52,7 @@ inline constexpr FollowedProduct kSubscriberFollows[] = {
     {.product = "Google Cloud Pub/Sub API v1 with the Python client library 2",
      .checked = "documentation, and the library's source for leases; not run",
      .not_modelled = "flow control by bytes; unary pull; export subscriptions. The defaults of `workers`, "
-                     "`ack_deadline`, `extension`, `retain_acked` and `create_subscription` differ from the product's "
+                     "`ack_deadline`, `retain_acked` and `create_subscription` differ from the product's "
                      "unless you set `like: pubsub`"}};
 
 inline constexpr FollowedProduct kMqttBrokerFollows[] = {

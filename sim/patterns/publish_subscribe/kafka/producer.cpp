@@ -52,13 +52,9 @@ const std::vector<Parameter>& Producer::parameters() {
       {"delivery_timeout", ParameterType::duration, "120s", "1ms..24h",
        "Total time allowed to publish a message, including retries (Kafka's delivery.timeout.ms: 120s)"},
       {"retry_backoff", ParameterType::duration_range, "100ms..1s", "0ms..1h",
-       "Minimum and maximum backoff between publish attempts (Kafka's retry.backoff.ms and retry.backoff.max.ms: "
+       "Minimum and maximum backoff between publish attempts, with a jitter of 20%. A retry to a new leader does not "
+       "wait (Kafka's retry.backoff.ms and retry.backoff.max.ms: "
        "100ms..1s)"},
-      {"retry_timing", ParameterType::choice, "equal", "equal|kafka",
-       "equal: a retry waits for 50% to 100% of its backoff. kafka: for 80% to 120%, up to the maximum, and no longer "
-       "once the partition has a new leader"},
-      {"batch_until", ParameterType::choice, "linger", "linger|sent",
-       "How long a batch with room accepts messages: until its linger time ends, or until it is sent, as in Kafka"},
       {"metadata_timeout", ParameterType::duration, "none", "0ms..24h",
        "Replaces `delivery_timeout` until the producer has learnt the topic's partitions (Kafka's max.block.ms: 60s)"},
   };
@@ -73,13 +69,10 @@ Producer::Producer(const ParameterValues& values, Duration age_max, ProducerOwne
       request_timeout_(values.duration("request_timeout")),
       delivery_timeout_(values.duration("delivery_timeout")),
       metadata_timeout_(values.has("metadata_timeout") ? values.duration("metadata_timeout") : delivery_timeout_),
-      fills_until_sent_(values.word("batch_until") == "sent"),
-      retries_like_kafka_(values.word("retry_timing") == "kafka"),
       batch_size_(values.size("batch_size")),
       message_size_(values.distribution("message_size")),
       in_flight_max_(values.integer("in_flight")),
-      retry_{std::numeric_limits<std::int64_t>::max(), values.duration_range("retry_backoff"),
-             retries_like_kafka_ ? Jitter::grpc : Jitter::equal},
+      retry_{std::numeric_limits<std::int64_t>::max(), values.duration_range("retry_backoff"), Jitter::grpc},
       owner_(owner),
       view_(request_timeout_, age_max) {}
 
@@ -127,7 +120,7 @@ void Producer::place(Context& ctx, const Pending& pending) {
   const Instant now = ctx.clock();
   constexpr Name kMessageSizes{"message-size"};
   const Bytes size = message_size_.next(ctx, kMessageSizes);
-  bool is_open = !batches.empty() && batches.back().attempts == 0 && (fills_until_sent_ || batches.back().ready > now);
+  bool is_open = !batches.empty() && batches.back().attempts == 0;
   if (is_open && batches.back().size + size > batch_size_) {
     batches.back().ready = std::min(batches.back().ready, now);
     is_open = false;
@@ -152,7 +145,7 @@ bool Producer::on_message(Context& ctx, const Envelope& envelope) {
     on_produced(ctx, *produced);
   } else if (const auto* metadata = envelope.as<Metadata>()) {
     if (!view_.has_requested(envelope.from(), *metadata)) return false;
-    on_metadata(ctx, *metadata);
+    on_metadata(ctx, envelope.from(), *metadata);
   } else if (const auto* answer = envelope.as<TransactionAnswer>(); answer != nullptr && transactions_) {
     on_transaction_answer(ctx, *answer);
   } else {
@@ -161,7 +154,9 @@ bool Producer::on_message(Context& ctx, const Envelope& envelope) {
   return true;
 }
 
-void Producer::on_metadata(Context& ctx, const Metadata& metadata) {
+void Producer::on_metadata(Context& ctx, NodeId broker, const Metadata& metadata) {
+  // A broker that has not registered yet knows no epoch, and would not accept a connection.
+  if (metadata.partitions.front().epoch >= 0) disconnected_.erase(broker);
   view_.on_metadata(ctx, metadata);
   partitions_.resize(static_cast<std::size_t>(view_.partitions() / slot_.count));
   place_waiting(ctx);
@@ -193,9 +188,13 @@ void Producer::on_reset(Context& ctx, NodeId peer) {
   view_.on_reset(ctx, peer);
   // Without acknowledgements, nothing else tells it that a leader is gone.
   if (acks_ == Acks::none && view_.is_of(peer)) view_.refresh(ctx);
+  if (retries_max_) disconnected_.insert(peer);
   for (Partition& one : partitions_)
-    for (Batch& batch : one.batches)
-      if (batch.number != 0 && batch.asked == peer) fail(ctx, batch, Span::End::reset, Name(name_of(Failure::reset)));
+    for (Batch& batch : one.batches) {
+      if (batch.number == 0 || batch.asked != peer) continue;
+      if (ctx.was_refused()) --batch.failures;
+      fail(ctx, batch, Span::End::reset, Name(name_of(Failure::reset)));
+    }
   if (transactions_) transactions_->ask_again(ctx, peer);
   work(ctx);
 }
@@ -210,9 +209,13 @@ void Producer::work(Context& ctx) {
     std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
     while (!batches.empty() && batches.front().expires <= now)
       end(ctx, n, 0, batches.front().attempts > 0 ? Outcome::info : Outcome::failed);
-    for (Batch& batch : batches) {
-      if (batch.attempts == 0) break;
-      if (batch.number != 0 && batch.late <= now) fail(ctx, batch, Span::End::timeout, kRequestTimeout);
+    for (std::size_t at = 0; at < batches.size() && batches[at].attempts > 0; ++at) {
+      Batch& batch = batches[at];
+      if (batch.number != 0 && batch.late <= now) {
+        if (retries_max_) disconnected_.insert(batch.asked);
+        fail(ctx, batch, Span::End::timeout, kRequestTimeout);
+      }
+      if (is_exhausted(batch)) end(ctx, n, at--, Outcome::info);
     }
   }
   if (transactions_) work_on_transaction(ctx);
@@ -264,13 +267,14 @@ void Producer::send_ready(Context& ctx, std::int32_t n) {
     Batch& batch = batches[at];
     if (batch.number == 0) {
       // Kafka 4.0, RecordAccumulator.shouldBackoff.
-      const bool skips_backoff = retries_like_kafka_ && batch.attempts > 0 && batch.asked != view_.leader_of(global(n));
+      const bool skips_backoff = batch.attempts > 0 && batch.asked != view_.leader_of(global(n));
       if (batch.ready > ctx.clock() && !skips_backoff) return;
       // The leader must still recognise the oldest batch, should that be sent again.
       if (is_idempotent_ &&
           std::cmp_greater_equal(batch.ordinal - batches.front().ordinal, ProducerStates::kBatchesKept))
         return;
-      if (view_.leader_of(global(n)) == kNoNode) return view_.refresh(ctx);
+      if (const NodeId leader = view_.leader_of(global(n)); leader == kNoNode || disconnected_.contains(leader))
+        return view_.refresh(ctx);
       if (transactions_ && !transactions_->covers(ctx, global(n))) return;
       send(ctx, n, batch);
       if (acks_ == Acks::none) {
@@ -350,12 +354,13 @@ void Producer::end_logged(const Context& ctx, Batch& batch, Span::End end, Name 
 
 void Producer::fail(Context& ctx, Batch& batch, Span::End end, Name reason) {
   end_logged(ctx, batch, end, reason);
-  log_messages(ctx, batch, Span::Role::wait, batch.asked);
+  ++batch.failures;
+  if (!is_exhausted(batch)) log_messages(ctx, batch, Span::Role::wait, batch.asked);
   batch.number = 0;
   const auto [first, longest] = retry_.backoff;
   const Duration drawn = std::min(batch.backoff.next(retry_, ctx.random(client::kBackoffDraws)), longest);
   // Kafka 4.0, ExponentialBackoff.java: a backoff that cannot grow has no jitter.
-  batch.ready = ctx.clock() + (retries_like_kafka_ && first == longest ? longest : drawn);
+  batch.ready = ctx.clock() + (first == longest ? longest : drawn);
   view_.refresh(ctx);
 }
 
