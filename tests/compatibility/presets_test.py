@@ -67,7 +67,8 @@ class Presets(ProgramTest):
                     self.assertIn(part, warning)
 
     def store_refused_setting(self, file: str, table: str, column: str) -> None:
-        self.sql(file, f"UPDATE {table} SET {column} = replace({column}, 'like: mosquitto', '{REFUSED}')")
+        self.sql(file, f"UPDATE {table} SET {column} = replace({column}, 'like: mosquitto', '{REFUSED}') "
+                       f"WHERE {column} LIKE '%like: mosquitto%'")
 
     def test_a_run_file_with_a_refused_setting_opens(self) -> None:
         self.orrery("run", self.write("s.yaml", MOSQUITTO), "--trace=run.orrery", codes=VERDICTS)
@@ -79,7 +80,7 @@ class Presets(ProgramTest):
     def test_a_stored_run_with_a_refused_setting_is_repeated(self) -> None:
         self.orrery("batch", self.write("s.yaml", MOSQUITTO), "--seeds=1..2", "--measure=success_rate of user",
                     "--out=results", "--jobs=1")
-        self.store_refused_setting("results/results.sqlite", "scenarios", "source")
+        self.store_refused_setting("results/results.sqlite", "scenarios", "text")
         self.assertIn("warning: 'max_queued_bytes'", self.orrery("rerun", "results", "--seed=1").stderr)
 
     def test_only_a_frozen_challenge_may_have_a_refused_setting(self) -> None:
