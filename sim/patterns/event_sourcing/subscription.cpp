@@ -16,6 +16,9 @@ std::vector<Parameter> subscription_parameters() {
       {"delivery.deadline", ParameterType::duration, "30s", "1ms..24h",
        "Time that a handler has to acknowledge an event before it is redelivered (KurrentDB: messageTimeout)",
        against(harms::kRepeats | harms::kBacklog, "<delivery.deadline*4>|<delivery.deadline/4>")},
+      {"delivery.keep_alive", ParameterType::duration, "10s", "2s..24h",
+       "Silence after which the store pings a handler. After as long again, it drops the handler and redelivers its "
+       "events (KurrentDB: KeepAliveInterval and KeepAliveTimeout)"},
       {"delivery.max_attempts", ParameterType::integer, "11", "1..1000001",
        "Maximum deliveries of an event, including the first, before it is moved to the parked (dead-letter) list "
        "(KurrentDB: maxRetryCount + 1)",
@@ -60,6 +63,7 @@ SubscriptionRules::SubscriptionRules(const ParameterValues& values) {
   checkpoint_events = values.integer("delivery.checkpoint_events");
   checkpoint_min_events = values.integer("delivery.checkpoint_min_events");
   checkpoint_after = values.duration("delivery.checkpoint_after");
+  keep_alive = values.duration("delivery.keep_alive");
   obeys_late_answers = values.word("delivery.late_answers") == "obeyed";
   delivery.is_exactly_once = !obeys_late_answers;
 }
@@ -86,6 +90,7 @@ void Subscription::on_subscribe(Context& ctx, NodeId from, const Subscribe& subs
     ctx.record(kSubscriptionBegan, from, next_, end - next_);
   }
   if (subscribe.is_first) leave(ctx, from);
+  handlers_[from] = {ctx.clock() + rules_.keep_alive};
   delivery_.join(index(from), subscribe.room);
   go_on(ctx, log, end);
 }
@@ -111,6 +116,7 @@ void Subscription::on_answer(Context& ctx, NodeId from, const EventAnswered& ans
 
 void Subscription::go_on(Context& ctx, const EventLog& log, std::int64_t end) {
   if (next_ < 0) return;
+  check_keep_alives(ctx);
   std::int64_t missed = 0;
   for (; next_ < end && delivery_.backlog() < rules_.buffered_max; ++next_)
     if (const StoredEvent* event = log.at(next_); event == nullptr)
@@ -130,11 +136,26 @@ void Subscription::go_on(Context& ctx, const EventLog& log, std::int64_t end) {
     ctx.send(to, EventHandedOut{handout->receipt, handout->position, handout->attempt, end, *event});
   }
   if (missed > 0) ctx.record(kEventsMissed, group_, missed);
-  if (delivery_.due() != Instant::max())
-    ctx.reset_timer(due_, kDeliveryDue, std::max(Duration(), delivery_.due() - ctx.clock()));
+  Instant due = delivery_.due();
+  if (awaits_answers())
+    for (const auto& [handler, keep_alive] : handlers_) due = std::min(due, keep_alive.due);
+  if (due != Instant::max())
+    ctx.reset_timer(due_, kDeliveryDue, std::max(Duration(), due - ctx.clock()));
   else
     ctx.cancel_timer(due_);
   checkpoint_if_due(ctx);
+}
+
+// A handler's repeated Subscribe stands for its response to the ping.
+void Subscription::check_keep_alives(Context& ctx) {
+  for (auto next = handlers_.begin(); next != handlers_.end();) {
+    auto& [handler, keep_alive] = *next++;
+    if (keep_alive.due > ctx.clock()) continue;
+    if (keep_alive.is_pinged)
+      leave(ctx, handler);
+    else
+      keep_alive = {ctx.clock() + rules_.keep_alive, true};
+  }
 }
 
 void Subscription::expire(Context& ctx) {
@@ -154,6 +175,7 @@ bool Subscription::on_timer(Context& ctx, TimerId timer) {
 
 void Subscription::leave(Context& ctx, NodeId handler) {
   for (const Delivery::Unanswered& unanswered : delivery_.leave(index(handler), ctx.clock())) tell(ctx, unanswered);
+  handlers_.erase(handler);
 }
 
 void Subscription::replay_parked() {

@@ -24,7 +24,7 @@ struct SubscriptionRules {
   // A checkpoint is due after `checkpoint_events` events, or once both `checkpoint_min_events` events and
   // `checkpoint_after` have passed since the previous one (TryMarkCheckpoint in KurrentDB's PersistentSubscription.cs).
   std::int64_t checkpoint_events = 1000, checkpoint_min_events = 10;
-  Duration checkpoint_after;
+  Duration checkpoint_after, keep_alive;
   bool obeys_late_answers = false;  // an event is parked as often as somebody says so
 
   // `values` are those of an event store.
@@ -73,6 +73,12 @@ class Subscription {
     std::int64_t position = 0;
     std::vector<Parked> parked;
   };
+  // The store pings a handler that has been silent for `keep_alive`, and drops it after as long again.
+  struct KeepAlive {
+    Instant due;
+    bool is_pinged = false;
+  };
+  void check_keep_alives(Context& ctx);
   void expire(Context& ctx);
   Name cell() const { return Name(std::string_view(cell_)); }
   void tell(Context& ctx, const Delivery::Unanswered& unanswered);
@@ -85,6 +91,7 @@ class Subscription {
   const std::string cell_;
   const SubscriptionRules rules_;
   Delivery delivery_;
+  std::map<NodeId, KeepAlive> handlers_;
   std::vector<Parked> parked_;
   std::map<std::int64_t, std::int64_t> last_parked_;  // position by key; only with sequenced dead letters
   std::vector<Parked> replayed_;  // no checkpoint waits for these, so they stay parked on disk until they are done
