@@ -42,7 +42,14 @@ std::vector<std::unique_ptr<Checker>> facade_checkers(const CheckedGroup& group)
   std::vector<NodeId> routers = group.nodes;
   for (const auto& [parameter, capture] : group.ties) routers.insert(routers.end(), capture.begin(), capture.end());
   checkers.push_back(std::make_unique<OneRecord>(routers, stores, audience));
-  checkers.push_back(std::make_unique<BothSidesAgree>(routers, stores, audience));
+  BothSidesAgree::Backfill backfill;
+  // The reference makes the checkers of a facade that is in no system.
+  if (const GroupSpec* capture = system_of(*group.values).linked(*group.values, "captures")) {
+    const auto has_size = [](const GroupSpec* store) { return store->values.has("data_size"); };
+    backfill = {std::ranges::any_of(systems_behind(capture->values).front().stores, has_size),
+                capture->values.duration("backfill.pause")};
+  }
+  checkers.push_back(std::make_unique<BothSidesAgree>(routers, stores, audience, backfill));
   // Where the data of both systems are kept alike, users must not notice which of them answers.
   if (group.has_plain_ways && std::ranges::none_of(systems_behind(*group.values), &SystemBehind::has_stale_reads))
     checkers.push_back(std::make_unique<Linearizability>(group.origins));

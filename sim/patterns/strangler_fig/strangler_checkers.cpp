@@ -8,8 +8,10 @@
 #include "faults/fault.h"
 #include "patterns/strangler_fig/strangler_events.h"
 #include "services/data/commit_history.h"
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
+#include "services/protocol/store_events.h"
 
 namespace orrery::strangler {
 
@@ -251,6 +253,7 @@ void BothSidesAgree::on_batch(const RecordBatch& batch) {
   const RoutedStores& stores = sides_.stores();
   for (const Record& record : batch.records) {
     if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended) follow_fault(record);
+    follow_backfill(record);
     if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) continue;
     const bool is_of_router = routers_.position(record.node).has_value();
     if (is_of_router || stores.place_of(record.node)) sides_.follow(record);
@@ -269,6 +272,20 @@ void BothSidesAgree::on_batch(const RecordBatch& batch) {
   }
 }
 
+// Routes are backfilled in turn. After its bulk copy, if any, a backfill consists of the changes that are copied.
+void BothSidesAgree::follow_backfill(const Record& record) {
+  if (record.kind == RecordKind::started && routers_.position(record.node)) progress_ = record;
+  if (record.kind != RecordKind::event) return;
+  const bool is_batch = record.name == store::kPartCopied.id() || record.name == kBatchBackfilled.id();
+  const bool is_change = record.name == kChangeCopied.id() || record.name == kChangeSkipped.id();
+  if (!is_batch && !(is_change && !is_in_bulk_) && record.name != kBackfilled.id()) return;
+  if (sides_.stores().place_of(record.peer) != backfilled_.size() + 1) return;
+  if (is_batch && faults_.empty() && latest_.time <= progress_.time)
+    backfill_.batch_time = std::max(backfill_.batch_time, record.time - progress_.time);
+  if (!is_change) is_in_bulk_ = is_batch ? record.a < record.b : backfill_.has_bulk;
+  progress_ = record;
+}
+
 // An order has no end.
 void BothSidesAgree::follow_fault(const Record& record) {
   latest_ = record;
@@ -282,6 +299,14 @@ void BothSidesAgree::follow_fault(const Record& record) {
 void BothSidesAgree::on_finish(Instant end) {
   constexpr Duration kQuiet = Duration::seconds(10);
   if (!faults_.empty() || end - latest_.time < kQuiet) return;
+  if (const Instant since = std::max(progress_.time, latest_.time);
+      backfilled_.size() < sides_.stores().routes() && end - since >= kQuiet + backfill_.batch_time * 2) {
+    Record last = progress_;
+    last.time = end;
+    exercise();
+    violate(last, fmt::format("the backfill of {} has copied nothing for {}, although no fault is active",
+                              sides_.stores().group(backfilled_.size() + 1), to_text(end - since)));
+  }
   // A change capture may hold a route's changes until its backfill has ended.
   for (const auto& [route, ended] : backfilled_) {
     Record last = latest_.id != RecordId{} ? latest_ : ended;

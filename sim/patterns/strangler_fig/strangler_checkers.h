@@ -207,12 +207,16 @@ class OneRecord final : public Checker {
 };
 
 // Compares what both systems hold: of those who change sides at that moment, and of everybody at the end of a run,
-// where nothing has disturbed it for a while. Put to the test by each entity then.
+// where nothing has disturbed it for a while. Put to the test by each entity then, and by a backfill that stalls.
 class BothSidesAgree final : public Checker {
  public:
+  struct Backfill {
+    bool has_bulk = false;
+    Duration batch_time;  // the longest between two batches without a fault
+  };
   // `routers` as for OneRecord.
-  BothSidesAgree(std::vector<NodeId> routers, RoutedStores stores, Audience audience)
-      : routers_(std::move(routers)), sides_(std::move(stores)), audience_(audience) {}
+  BothSidesAgree(std::vector<NodeId> routers, RoutedStores stores, Audience audience, Backfill backfill)
+      : routers_(std::move(routers)), sides_(std::move(stores)), audience_(audience), backfill_(backfill) {}
   std::string name() const override { return "both-sides-agree"; }
   std::string claim() const override {
     return "The legacy and new systems hold the same data for a user who switches between them, and for all users once "
@@ -229,6 +233,7 @@ class BothSidesAgree final : public Checker {
   template <class IsWanted>
   void compare(std::size_t route, const Record& at, const IsWanted& is_wanted);
   void follow_fault(const Record& record);
+  void follow_backfill(const Record& record);
 
   CheckedNodes routers_;
   BothSides sides_;
@@ -237,6 +242,9 @@ class BothSidesAgree final : public Checker {
   std::map<std::size_t, Record> backfilled_;                      // by route: the end of its backfill
   std::map<NameId, int> faults_;                                  // that are going on
   Record latest_{};                                               // fault
+  Record progress_{};                                             // of the backfill that has not ended
+  Backfill backfill_;
+  bool is_in_bulk_ = backfill_.has_bulk;
 };
 
 }  // namespace orrery::strangler
