@@ -8,7 +8,7 @@ story: >
   has a master, which serves requests, and a standby replica. At 2 s the coordinator (directory) starts moving hash
   slots (groups of keys) to a new master. One key holds 300 MB and blocks its master for about five seconds. If nodes
   are declared failed after 1 s of silence, the replica takes over (a failover). It retries the migration and blocks
-  too. A timeout of 15 s avoids the failovers.
+  too. In rare runs, a failover loses a write. A timeout of 15 s avoids the failovers.
 result: >
   In the long-timeout variant a master blocked for up to {patient: max stall of shard}, and
   {patient: promotions of shard} replicas were promoted. Promotions in the short-timeout variant:
@@ -53,7 +53,7 @@ faults:
   - { id: added, at: 2s, add-shard: shard-7 }
 
 variants:
-  - { id: hasty, title: Short node timeout, set: { system.shard.node_timeout: 1s } }
+  - { id: hasty, title: Short node timeout, set: { system.shard.node_timeout: 1s, accept: [failed requests at user, lost writes at shard] } }
   - { id: patient, title: Long node timeout, set: {} }
 
 knobs:

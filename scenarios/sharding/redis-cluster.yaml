@@ -61,3 +61,4 @@ expect:
   - { event: promoted, of: shard, after: dies, within: 5s }
   - { metric: success_rate, of: user, during: 0s..7s, at_least: 99.9% }
   - { metric: success_rate, of: user, during: 11s..13s, at_least: 95% }
+accept: [failed requests at user]

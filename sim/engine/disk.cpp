@@ -8,6 +8,8 @@ namespace orrery {
 
 namespace {
 constexpr Bytes kCutSize = 8;  // what cutting a log writes: its new begin or end
+// Linux's vm.dirty_expire_centisecs and vm.dirty_writeback_centisecs.
+constexpr Duration kDirtyExpiry = Duration::seconds(30), kFlusherInterval = Duration::seconds(5);
 }
 
 Disk::Disk(Fabric& fabric, NodeId node, Distribution sync_time, double bandwidth, RandomStream sync_random,
@@ -106,6 +108,7 @@ void Disk::compact(Name name, std::size_t first, StoredValue checkpoint) {
 }
 
 void Disk::wrote(Undo undo, Bytes size) {
+  undo.time = fabric_.now();
   unsynced_.push_back(std::move(undo));
   unsynced_bytes_ += size;
 }
@@ -153,8 +156,14 @@ std::optional<Disk::Sync> Disk::on_event(const Event& event) {
   }
   const Sync done = syncs_.front();
   syncs_.erase(syncs_.begin());
-  unsynced_.erase(unsynced_.begin(), unsynced_.begin() + static_cast<std::ptrdiff_t>(done.covers - synced_));
-  synced_ = done.covers;
+  auto durable = unsynced_.begin() + static_cast<std::ptrdiff_t>(done.covers - synced_);
+  if (!has_fsync_) {
+    const Instant expired =
+        Instant::at(kFlusherInterval * (fabric_.now().since_start() / kFlusherInterval)) - kDirtyExpiry;
+    durable = std::ranges::upper_bound(unsynced_.begin(), durable, expired, {}, &Undo::time);
+  }
+  synced_ += static_cast<std::uint64_t>(durable - unsynced_.begin());
+  unsynced_.erase(unsynced_.begin(), durable);
   begin_next();
   return done;
 }

@@ -53,6 +53,8 @@ class Disk final : public CompactableStorage {
   // Loses everything.
   void wipe();
 
+  // Syncs still complete, but cover only the writes that the kernel has written back by itself.
+  void disable_fsync() { has_fsync_ = false; }
   void set_slowness(double factor) { slowness_ = factor; }
   // While stalled no sync completes. Stalls nest.
   void stall(bool stalled);
@@ -81,6 +83,7 @@ class Disk final : public CompactableStorage {
     StoredValue before;
     std::vector<StoredValue> removed;
     std::size_t first_before = 0;
+    Instant time = {};
   };
 
   StoredValue& cell(NameId name);
@@ -96,6 +99,7 @@ class Disk final : public CompactableStorage {
   const double bandwidth_;
   RandomStream sync_random_, crash_random_;  // apart, so that a crash shifts no sync
   double slowness_ = 1;
+  bool has_fsync_ = true;
 
   Cells cells_;
   Logs logs_;

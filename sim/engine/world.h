@@ -36,6 +36,7 @@ struct NodeConfig {
   // After a late start or a restart, its service times are multiplied by a factor that falls linearly from this to 1.
   double cold_factor = 1;
   Duration cold_for = {};
+  bool has_fsync = true;
 };
 
 struct WorldConfig {

@@ -18,6 +18,7 @@ constexpr std::int64_t kEventsPerAge = 1000;
 
 constexpr Risk kRisksOfAnyKind[] = {
     {LossCause::erased, 20, Risk::kDiskLost, "", "", "erased", "loses its disk[ (disk: lose)]"},
+    {LossCause::erased, 25, Risk::kCrash, "disk.fsync", "false", "erased", "never syncs its disk"},
     {LossCause::erased, 110, Risk::kCrash, "", "", "erased", ""},
     {LossCause::shadowed, 10, "", "", "", "shadowed by an earlier write with a later timestamp",
      "orders writes by wall clocks, which can differ[ (last write wins)]"},

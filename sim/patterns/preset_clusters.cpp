@@ -7,9 +7,9 @@ namespace orrery::products {
 
 namespace {
 
-Objection warning_below_millisecond(Product product, std::string_view name) {
-  return warning_if(product.duration(name) < Duration::milliseconds(1), name,
-                    fmt::format("the product requires {} to be at least 1ms", name));
+Objection error_below_millisecond(Product product, std::string_view name) {
+  return error_if(product.duration(name) < Duration::milliseconds(1), name,
+                  fmt::format("the product requires {} to be at least 1ms", name));
 }
 
 bool compacts_by_revision(Product product) { return product.word("auto-compaction-mode") == "revision"; }
@@ -18,6 +18,11 @@ bool compacts_by_revision(Product product) { return product.word("auto-compactio
 std::string retained_revisions(Product product) {
   const auto count = read_integer(product.word("auto-compaction-retention"));
   return count && *count >= 0 ? std::to_string(*count) : "";
+}
+
+// A zero in either setting turns the check off.
+bool counts_replicas(Product product) {
+  return product.integer("min-replicas-to-write") > 0 && product.duration("min-replicas-max-lag") > Duration();
 }
 
 }  // namespace
@@ -36,7 +41,11 @@ Preset etcd_version(std::string_view name, std::string_view help, std::string_vi
            {"unsafe-no-fsync", "false", "", "", boolean},
            {"auto-compaction-mode", "periodic", "", "", choice, "periodic|revision"},
            {"auto-compaction-retention", "0"},
-           without_effect("quota-backend-bytes", "the storage quota is not modelled")},
+           not_modelled("quota-backend-bytes", "the store never fills up"),
+           not_modelled("initial-election-tick-advance", "a member that starts waits a whole timeout",
+                        "election-timeout", "false"),
+           harmless("name,data-dir,wal-dir,listen-client-urls,listen-peer-urls,advertise-client-urls,"
+                    "initial-advertise-peer-urls,initial-cluster,initial-cluster-token,log-level,log-outputs,logger")},
           {{"election_timeout", "election-timeout",
             [](Product product) {
               const Duration tick = product.duration("heartbeat-interval");
@@ -51,10 +60,12 @@ Preset etcd_version(std::string_view name, std::string_view help, std::string_vi
             }},
            {"disk.sync", "unsafe-no-fsync",
             [](Product product) -> std::string { return product.boolean("unsafe-no-fsync") ? "0ms" : ""; }},
+           {"disk.fsync", "unsafe-no-fsync",
+            [](Product product) -> std::string { return product.boolean("unsafe-no-fsync") ? "false" : ""; }},
            {"ticks", "true"},
            {"forwarding", "true"},
-           {"random_phase", "true"},
-           {"history", "auto-compaction-retention", retained_revisions},
+           {"history", "auto-compaction-retention",
+            [](Product product) { return compacts_by_revision(product) ? retained_revisions(product) : "0"; }},
            {"pipeline", "512"}},
           [](Product product) -> Objections {
             return {error_if(product.duration("election-timeout") < product.duration("heartbeat-interval") * 5,
@@ -62,47 +73,47 @@ Preset etcd_version(std::string_view name, std::string_view help, std::string_vi
                              "election-timeout must be at least 5 times heartbeat-interval, as in etcd"),
                     error_if(compacts_by_revision(product) && retained_revisions(product).empty(),
                              "auto-compaction-retention", "auto-compaction-retention: expected a number of revisions"),
-                    warning_below_millisecond(product, "heartbeat-interval")};
+                    not_modelled_if(!compacts_by_revision(product) && retained_revisions(product) != "0",
+                                    "auto-compaction-retention", "etcd here compacts by revision, not by age",
+                                    "auto-compaction-mode"),
+                    error_below_millisecond(product, "heartbeat-interval")};
           },
-          {{"auto-compaction-retention", "'auto-compaction-mode: revision', because compaction by age is not modelled",
-            compacts_by_revision}},
+          {},
           {{"the shorter first election timeout of a member that starts", "restart rolling-restart rolling-update"},
            {"a bug of etcd before 3.4.31 and 3.5.13, which can lose leases when the leader's disk stalls",
             "stall+lease_extended"},
            {"the interval between compactions (here old revisions are removed continuously)", "",
-            [](Product product) { return retained_revisions(product) != "0"; }}}};
+            [](Product product) { return compacts_by_revision(product) && retained_revisions(product) != "0"; }}}};
 }
 
 // ZooKeeper 3.8.0: zoo_sample.cfg, ZooKeeperServer, SyncRequestProcessor, Leader, Learner, FastLeaderElection.
 Preset zookeeper_server() {
-  return {
-      "zookeeper",
-      "zookeeper",
-      "",
-      "Apache ZooKeeper 3.8 with its sample configuration. `activation_time` depends on the machine: the preset has "
-      "that of two overloaded cores, and idle ones need about 170ms",
-      {{"tickTime", "2s", "ms", "tick_time", duration, "1ms..1h"},
-       {"syncLimit", "5", "", "", integer, "1..1000000"},
-       {"snapCount", "100000", "", "snapshot_after", integer, "0..2147483647 0=2 1=2"},
-       {"forceSync", "true", "", "", boolean},
-       without_effect("initLimit", "a follower may take any time to synchronise"),
-       without_effect("minSessionTimeout", "a session lasts at least 2 ticks, as by default"),
-       without_effect("maxSessionTimeout", "a session lasts at most 20 ticks, as by default")},
-      {{"election_timeout", "syncLimit",
-        [](Product product) {
-          const Duration silence = product.duration("tickTime") * product.integer("syncLimit");
-          return range_text(silence, silence);
-        }},
-       {"heartbeat", "", [](Product product) { return duration_text(product.duration("tickTime") / 2); }},
-       {"disk.sync", "forceSync",
-        [](Product product) -> std::string { return product.boolean("forceSync") ? "" : "0ms"; }},
-       {"ranked_election", "200ms"},
-       {"activation_time", "lognormal median=550ms sigma=0.4"},
-       {"random_phase", "true"}},
-      nullptr,
-      {},
-      {{"the random interval of snapshots, from half of snapCount", "snapshot_taken"},
-       {"initLimit, which limits the time to load a snapshot", "snapshot_sent"}}};
+  return {"zookeeper",
+          "zookeeper",
+          "",
+          "Apache ZooKeeper 3.8 with its sample configuration. `activation_time` depends on the machine",
+          {{"tickTime", "2s", "ms", "tick_time", duration, "1ms..1h"},
+           {"syncLimit", "5", "", "", integer, "1..1000000"},
+           {"snapCount", "100000", "", "snapshot_after", integer, "0..2147483647 0=2 1=2"},
+           {"forceSync", "true", "", "disk.fsync"},
+           not_modelled("initLimit", "a follower may take any time to synchronise", "syncLimit", "10.."),
+           not_modelled("minSessionTimeout,maxSessionTimeout", "a session lasts from 2 to 20 ticks", "tickTime", "-1"),
+           not_modelled("maxClientCnxns", "a server accepts any number of connections", "", "0|60.."),
+           harmless("dataDir,dataLogDir,clientPort,autopurge.snapRetainCount,autopurge.purgeInterval")},
+          {{"election_timeout", "syncLimit",
+            [](Product product) {
+              const Duration silence = product.duration("tickTime") * product.integer("syncLimit");
+              return range_text(silence, silence);
+            }},
+           {"heartbeat", "", [](Product product) { return duration_text(product.duration("tickTime") / 2); }},
+           {"disk.sync", "forceSync",
+            [](Product product) -> std::string { return product.boolean("forceSync") ? "" : "0ms"; }},
+           {"ranked_election", "200ms"},
+           {"activation_time", "170ms"}},
+          nullptr,
+          {},
+          {{"the random interval of snapshots, from half of snapCount", "snapshot_taken"},
+           {"initLimit, which limits the time to load a snapshot", "snapshot_sent"}}};
 }
 
 // repl_set_config.idl at commit 09ecabb7, and the server parameter replElectionTimeoutOffsetLimitFraction.
@@ -113,14 +124,19 @@ Preset mongodb() {
       "mongodb",
       "raft replica-shard",
       "",
-      "The elections of a MongoDB replica set, with majority writes. Priorities, arbiters, chained replication and "
+      "The elections of a MongoDB replica set, with retryable majority writes. Priorities, arbiters, chained "
+      "replication and "
       "weaker write concerns are not modelled, and the first election waits for a timeout. `activation_time` "
       "depends on the machine",
       {{"electionTimeoutMillis", "10s", "ms", "", duration, "1ms.."},
        {"heartbeatIntervalMillis", "2s", "ms", "heartbeat"},
-       without_effect("heartbeatTimeoutSecs", "`member_timeout` sets how long a new primary waits for a silent member"),
-       without_effect("catchUpTimeoutMillis", "a new primary fetches nothing from other members"),
-       without_effect("chainingAllowed", "secondaries always replicate from the primary")},
+       {"heartbeatTimeoutSecs", "10s", "s", "member_timeout"},
+       {"retryWrites", "true", "", "deduplicate"},
+       not_modelled("catchUpTimeoutMillis", "a new primary fetches nothing from other members", "member_timeout", "-1"),
+       not_modelled("chainingAllowed", "secondaries always replicate from the primary", "", "false"),
+       not_modelled("w", "every write waits for a majority", "", "majority"),
+       not_modelled("writeConcernMajorityJournalDefault", "every write waits for the journal", "disk.sync", "true"),
+       harmless("replSetName,dbPath,bindIp,port")},
       {{"election_timeout", "electionTimeoutMillis",
         [](Product product) {
           const Duration timeout = product.duration("electionTimeoutMillis");
@@ -129,7 +145,6 @@ Preset mongodb() {
        {"pre_vote", "true"},
        {"check_quorum", "true"},
        {"activation_time", "uniform 400ms..1200ms"},
-       {"member_timeout", "10s"},
        {"sync_source.fetch_timeout", "electionTimeoutMillis",
         [](Product product) {
           constexpr Duration kRetry = Duration::seconds(2), kSocketMargin = Duration::seconds(5);
@@ -140,7 +155,7 @@ Preset mongodb() {
         [](Product product) {
           return duration_text(product.duration("electionTimeoutMillis") / 2 + Duration::seconds(30));
         }}},
-      [](Product product) { return Objections{warning_below_millisecond(product, "heartbeatIntervalMillis")}; },
+      [](Product product) { return Objections{error_below_millisecond(product, "heartbeatIntervalMillis")}; },
       {},
       {{"a secondary that replicates from another secondary, which can shorten the outage after a primary falls silent",
         "pause crash isolate partition"}}};
@@ -151,22 +166,50 @@ Preset redis() {
   return {"redis",
           "shard",
           "",
-          "Redis Cluster 7.0 with appendfsync everysec",
+          "Redis Cluster 7.0",
           {{"cluster-node-timeout", "15s", "ms", "node_timeout", duration, "0ms.."},
            {"cluster-replica-validity-factor", "10", "", "replica_validity_factor", integer, "0..2147483647"},
            {"shutdown-timeout", "10s", "s", "shutdown_timeout"},
            {"cluster-replicas", "0", "", "", integer, "0..99"},
-           without_effect("appendonly", "the preset always has an append-only file"),
-           without_effect("appendfsync", "the preset always syncs every second"),
-           without_effect("cluster-require-full-coverage", "the cluster always requires all slots to be served"),
-           without_effect("min-replicas-to-write", "a master accepts writes however few replicas it has")},
+           {"appendonly", "false", "", "", boolean},
+           {"appendfsync", "everysec", "", "", choice, "always|everysec|no false=no"},
+           {"save", "3600 1 300 100 60 10000"},
+           also_named("min-slaves-to-write", {"min-replicas-to-write", "0", "", "", integer, "0..2147483647"}),
+           also_named("min-slaves-max-lag", {"min-replicas-max-lag", "10s", "s", "", duration, "0s.."}),
+           not_modelled("cluster-require-full-coverage", "the cluster requires all slots to be served", "", "true"),
+           not_modelled("cluster-allow-reads-when-down", "a cluster that is down serves nothing", "", "false"),
+           not_modelled("cluster-replica-no-failover", "every replica may be promoted", "", "false"),
+           not_modelled("cluster-allow-replica-migration", "a replica stays with its shard", "", "false"),
+           not_modelled("cluster-enabled", "the preset is a cluster", "", "true"),
+           not_modelled("repl-diskless-sync-delay", "a full resynchronisation begins at once", "", "0"),
+           not_modelled("repl-timeout", "a full resynchronisation is given 60s", "", "60"),
+           not_modelled("hz", "the cron runs ten times a second", "", "10"),
+           not_modelled("maxmemory", "nothing is evicted", "", "0"),
+           harmless("bind,port,dir,dbfilename,appendfilename,cluster-config-file,logfile,loglevel,pidfile,daemonize")},
           {{"replication_factor", "cluster-replicas",
             [](Product product) { return std::to_string(product.integer("cluster-replicas") + 1); }},
            {"hand_over", "redis"},
-           {"cron", "100ms"}},
+           {"persistence", "appendonly,appendfsync",
+            [](Product product) -> std::string {
+              if (!product.boolean("appendonly")) return "snapshots";
+              return product.word("appendfsync") == "no" ? "unsynced" : product.word("appendfsync");
+            }},
+           {"save_points", "save",
+            [](Product product) -> std::string {
+              if (product.boolean("appendonly")) return "";
+              return product.text("save").empty() ? "none" : std::string(product.text("save"));
+            }},
+           {"min_replicas", "min-replicas-to-write",
+            [](Product product) {
+              return counts_replicas(product) ? std::to_string(product.integer("min-replicas-to-write")) : "";
+            }},
+           {"min_replicas_lag", "min-replicas-max-lag",
+            [](Product product) {
+              return counts_replicas(product) ? duration_text(product.duration("min-replicas-max-lag")) : "";
+            }}},
           nullptr,
-          {},
-          {{"the default `appendonly no`, or partial resynchronisation after a restart", "came_back_from_disk"},
+          {{"appendfsync", "'appendonly: yes'", [](Product product) { return product.boolean("appendonly"); }}},
+          {{"partial resynchronisation, or the time to load the data after a restart", "came_back_from_disk"},
            {"the reads that a master serves while it shuts down", "stop rolling-restart rolling-update"}}};
 }
 

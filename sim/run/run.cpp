@@ -128,6 +128,7 @@ WorldConfig world_config(const Scenario& scenario, const RunRequest& request, st
       return made;
     };
     if (group.kind->parameters->find("disk.sync") != nullptr) node.disk_sync = group.values.distribution("disk.sync");
+    node.has_fsync = !group.values.has("disk.fsync") || group.values.boolean("disk.fsync");
   }
   return config;
 }

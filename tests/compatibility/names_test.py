@@ -15,7 +15,8 @@ RELEASES = [(3498, "d1c803a75da0691ea0dc82d09b537b9d14e0303a88f6c3b449096b503554
             (7752, "fc269fa93c05e3a4c3b5f5624d26abc21045af33284eb6aab02ac58050b8fbeb"),
             (8205, "48a1398420d4bbf9ea97d12666b9cad3c31d5a46c6578141468c84d188c3446d")]
 # The names that no longer exist, as patterns, each with words of its step in CHANGELOG.md.
-REMOVED = {r"json .*\.(outcome|baseline|before|after)\.redelivered": "`outcome.redelivered`"}
+REMOVED = {r"json .*\.(outcome|baseline|before|after)\.redelivered": "`outcome.redelivered`",
+           r"setting (shard\.cron|(etcd|zookeeper)\.random_phase)": "`cron` or `random_phase`"}
 
 
 def released(category):

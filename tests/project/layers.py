@@ -28,9 +28,9 @@ PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h", "patterns/risk
 MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/commands/replay/command_replay.cpp", "gui/patterns/",
                      "sim/presentation/patterns/", "gui/views/panels/panels.cpp")
 # These mean the same in every kind that declares them, so any code may ask whether a group has them.
-SHARED_SETTINGS = {"arrivals", "calling", "data", "deduplicate", "disk.sync", "effects", "error_rate", "hold_worker",
-                   "deployment", "initial_balance", "keys", "mix", "queue.discipline", "rate", "service_time",
-                   "workers"}
+SHARED_SETTINGS = {"arrivals", "calling", "data", "deduplicate", "disk.fsync", "disk.sync", "effects", "error_rate",
+                   "hold_worker", "deployment", "initial_balance", "keys", "mix", "queue.discipline", "rate",
+                   "service_time", "workers"}
 LIBRARY_HOMES = {r"(simgrid|xbt)/": "sim/engine/", r"Q[A-Zt]": "gui/"}
 
 

@@ -177,6 +177,9 @@ TEST_CASE("a product's common names set their counterparts, in the product's uni
            {kConsumer + "group.instance.id: worker-1", "static_members", "true"},
            {"kind: etcd, like: etcd-3.5, auto-compaction-mode: revision, auto-compaction-retention: 50", "history",
             "50"},
+           {patroni + "synchronous_commit: off", "flush_delay", "200ms"},
+           {"kind: raft, like: mongodb, heartbeatTimeoutSecs: 4", "member_timeout", "4s"},
+           {"kind: zookeeper, like: zookeeper, initLimit: 10, dataDir: /data", "activation_time", "170ms"},
            {patroni + "max_slot_wal_keep_size: 64", "slots.limit", "64MiB"},
            {sync + "synchronous_commit: on", "commit", "synchronous"},
            {sync + "synchronous_commit: remote_apply", "commit", "remote-apply"},
@@ -219,7 +222,6 @@ TEST_CASE("a setting that the product itself ignores causes one warning at its p
            {proxy + "envoy, retry_on: 5xx, budget_percent: 10, ", "max_retries: 0"},
            {proxy + "haproxy, ", "pool-purge-delay: 1s"},
            {"kind: broker, like: kafka, log.retention.ms: 5000, ", "log.retention.hours: 168"},
-           {"kind: etcd, like: etcd-3.5, ", "auto-compaction-retention: 1h"},
            {"kind: database, count: 2, like: patroni, ", "synchronous_commit: remote_apply"}})
     for (const std::string_view setting : parts_between(settings, ";")) {
       INFO(group << setting);
@@ -290,6 +292,9 @@ TEST_CASE("a product's setting that is wrong or would be ignored is an error at 
            {"kind: etcd, like: etcd-3.4, election-timeout: 400", "at least 5 times"},
            {"kind: etcd, like: etcd-3.4, election-timeout: 900, election_timeout: 1s..2s", "also sets"},
            {"kind: etcd, like: redis", "etcd-3.4"},
+           {"kind: etcd, like: etcd-3.5, auto-compaction-retention: 1h", "is not modelled"},
+           {"kind: etcd, random_phase: true", "no longer a setting"},
+           {"kind: database, count: 2, like: patroni, failsafe_mode: true", "is not modelled"},
            {kProducer + "linger.ms: 1m", "ambiguous"},
            {kProducer + "linger.ms: unlimited", "expected a duration"},
            {"kind: broker, like: kafka, retention.ms: -2", "at least 0ms"},

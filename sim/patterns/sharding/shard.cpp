@@ -44,17 +44,26 @@ const Parameters Shard::parameters{
      "15s)",
      against(harms::kRequests, "<node_timeout/3>|<node_timeout*10>",
              "waits {0} for a silent master[ before a failover]")},
-    {"cron", ParameterType::duration, "none", "1ms..1min",
-     "Period of the timer with which a Redis node pings others, suspects them and starts a failover (100ms in Redis). "
-     "Each node then has its own phase and Redis's rules for whom to ping. If unset, all nodes act together ten times "
-     "per node timeout, and ping each other twice"},
+    {"persistence", ParameterType::choice, "everysec", "always|everysec|unsynced|snapshots",
+     "What a Redis node has after a restart. always, everysec: its append-only file, synced before each response or "
+     "every second; unsynced: that file, which Linux syncs after 30s; snapshots: only its latest snapshot (appendonly, "
+     "appendfsync)",
+     against(harms::kLoss, "always")},
+    {"save_points", ParameterType::text, "3600 1 300 100 60 10000", "",
+     "Pairs of seconds and changes. A Redis node takes a snapshot once both of a pair have passed since the last one, "
+     "and when it stops. With `none`, it does neither (save)"},
+    {"min_replicas", ParameterType::integer, "0", "0..1000000",
+     "A Redis master rejects writes while fewer replicas than this have reported within `min_replicas_lag` "
+     "(min-replicas-to-write)"},
+    {"min_replicas_lag", ParameterType::duration, "10s", "1s..24h",
+     "Time for which a replica's report counts towards `min_replicas` (min-replicas-max-lag)"},
     {"replica_validity_factor", ParameterType::integer, "10", "0..1000000",
      "A Redis replica does not replace its failed master if it has been out of touch with it for this many node "
      "timeouts, plus one more and 10s, or if it has not synchronised since it started. 0 turns the check off "
      "(cluster-replica-validity-factor)"},
     {"shutdown_timeout", ParameterType::duration, "0s", "0s..1h",
-     "Longest time that a stopping Redis master waits for its replicas to acknowledge its writes, which they do at "
-     "every tenth `cron`. It accepts no requests meanwhile (shutdown-timeout: 10s)",
+     "Longest time that a stopping Redis master waits for its replicas to acknowledge its writes, which they do "
+     "every second. It accepts no requests meanwhile (shutdown-timeout: 10s)",
      described_as("waits up to {0} for its replicas[ before it exits]")},
     or_no_limit("unlimited",
                 {"workers", ParameterType::integer, "1", "1..1000000",
@@ -111,6 +120,8 @@ std::string Shard::contradiction(const ParameterValues& values) {
     return "replication_factor above 1 requires hand_over: redis; for Raft replication use kind: replica-shard";
   if (!is_redis && values.integer("replica_validity_factor") != 10)
     return "replica_validity_factor requires hand_over: redis";
+  if (!sharding::read_save_points(values))
+    return "save_points: expected pairs of seconds and changes, such as '60 1000', or none";
   if (is_redis && values.integer("workers") != 1)
     return "a shard with hand_over: redis is single-threaded: remove 'workers'";
   return {};

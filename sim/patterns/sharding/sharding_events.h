@@ -131,7 +131,7 @@ inline constexpr DomainEvent kSlotsClaimed{"slots_claimed", Tone::undecided, Wei
 inline constexpr DomainEvent kWritesLost{"writes_lost", Tone::failing, Weight::story,
                                          "becomes a replica of {peer} and discards {a} unreplicated write{s}"};
 inline constexpr DomainEvent kCameBack{"came_back_from_disk", Tone::undecided, Weight::story,
-                                       "recovers from disk; the last second of acknowledged writes may be lost"};
+                                       "recovers from disk, and may have lost acknowledged writes"};
 inline constexpr DomainEvent kClusterDown{
     "cluster_down", Tone::failing, Weight::story,
     "rejects all requests: a slot has no master, or most masters are unreachable"};

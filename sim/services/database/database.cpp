@@ -98,6 +98,7 @@ void Database::demote(Context& ctx, Demotion reason) {
   ctx.record(kDemoted, kNoNode, timeline, static_cast<std::int64_t>(reason));
   primary_->fail_waiting(ctx);
   primary_.reset();
+  replica_->log.write_buffer(ctx.storage());
   has_own_slots_ = true;
   ctx.cancel_timer(std::exchange(tick_, {}));
   replica_->set_control(ctx, {timeline, false, false});
@@ -129,6 +130,7 @@ void Database::switch_over(Context& ctx, NodeId target) {
 }
 
 void Database::on_stop(Context& ctx) {
+  replica_->log.write_buffer(ctx.storage());
   if (primary_ && replica_->settings.is_automatic && primary_->switchover_target() == kNoNode)
     if (const NodeId target = primary_->best_standby(ctx.clock()); target != kNoNode)
       primary_->begin_switchover(ctx, target);
@@ -136,6 +138,7 @@ void Database::on_stop(Context& ctx) {
 }
 
 bool Database::has_drained() const {
+  if (replica_->settings.flush_delay && replica_->log.flushed() < replica_->log.length()) return false;
   return server_.is_idle() && !replica_->has_unsent() && !awaits_successor_ &&
          (primary_ ? primary_->switchover_target() == kNoNode : !is_named_);
 }

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "services/data/fsync_setting.h"
 #include "services/data/machines.h"
 #include "services/server/server.h"
 
@@ -29,6 +30,7 @@ constexpr Parameter kDatabaseRows[] = {
      "unbounded"},
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to flush the write-ahead log to disk (fsync)"},
+    kFsyncParameter,
     {"commit", ParameterType::choice, "asynchronous", "asynchronous|synchronous|remote-apply",
      "When the primary acknowledges a write. asynchronous: once it is on the primary's disk, so a failover can lose "
      "it; "
@@ -37,6 +39,10 @@ constexpr Parameter kDatabaseRows[] = {
      against(harms::kLoss | harms::kStale, "synchronous|remote-apply",
              "asynchronous: acknowledges before replicating|"
              "synchronous: is set to wait for a standby[ before acknowledging]")},
+    {"flush_delay", ParameterType::duration, "none", "1ms..10s",
+     "If set, the primary acknowledges a write at once, and keeps it in memory for up to this time. A crash or a kill "
+     "then loses it (PostgreSQL: wal_writer_delay, with synchronous_commit off)",
+     against(harms::kLoss, "none")},
     {"synchronous_standbys", ParameterType::integer, "1", "1..1000",
      "Number of standbys that must confirm each write, unless `commit` is asynchronous (PostgreSQL: ANY n in "
      "synchronous_standby_names). With a configuration store, the primary names up to this many and waits for those",
@@ -148,6 +154,8 @@ std::string contradiction(const ParameterValues& values) {
   for (const std::string_view path : {"synchronous_standbys", "synchronous_timeout"})
     if (values.word("commit") == "asynchronous" && is_changed(values, path))
       return fmt::format("{} requires commit: synchronous or remote-apply", path);
+  if (values.has("flush_delay") && values.word("commit") != "asynchronous")
+    return "flush_delay requires commit: asynchronous";
   for (const std::string_view path : {"failover.fencing", "failover.max_lag"})
     if (values.word("failover.mode") == "manual" && is_changed(values, path))
       return fmt::format("{} requires failover.mode: automatic", path);
@@ -211,6 +219,7 @@ Settings::Settings(const ParameterValues& values, std::size_t server_count, std:
       slots_fail_over(values.boolean("slots.failover")),
       feed_waits_for_standbys(values.boolean("feed.wait_for_standbys")) {
   if (values.has("synchronous_timeout")) synchronous_timeout = values.duration("synchronous_timeout");
+  if (values.has("flush_delay")) flush_delay = values.duration("flush_delay");
   if (values.has("failover.store")) store_group = values.word("failover.store");
   if (has_store) synchronous_standbys = std::min(synchronous_standbys, servers - 1);
   if (has_store) loop_wait = retry_timeout = failover_after / 3;
@@ -230,7 +239,7 @@ bool Settings::is_fenced() const {
 }
 
 bool Settings::is_linearizable() const {
-  return servers == 1 ||
+  return (servers == 1 && !flush_delay) ||
          (synchronous_standbys > 0 && !synchronous_timeout && !standbys_serve_reads && (is_fenced() || !is_automatic));
 }
 

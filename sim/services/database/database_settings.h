@@ -39,7 +39,7 @@ struct Settings {
   Bytes data_size;
   Commit commit;
   std::size_t synchronous_standbys;  // 0 with asynchronous commit
-  std::optional<Duration> synchronous_timeout;
+  std::optional<Duration> synchronous_timeout, flush_delay;
   bool standbys_serve_reads;
   Duration replay_time, replay_delay, heartbeat;
   bool is_automatic, has_fencing, has_store, is_strict;

@@ -15,7 +15,7 @@ namespace {
 
 using Standby = LogSenders::Standby;
 
-constexpr Name kRenewalDue{"key-renewal"};
+constexpr Name kRenewalDue{"key-renewal"}, kFlushDue{"log-flush"};
 constexpr Duration kCatchUpWait = Duration::milliseconds(2000);  // for the first standbys that a primary names
 
 Data replay_all(Replica& replica) {
@@ -155,7 +155,12 @@ void Primary::append(Context& ctx, LogRecord record) {
   record.changes = replica_.log.changes_before(replica_.log.length()) + (record.change ? 1 : 0);
   record.committed = committed_;
   const Bytes size = record.rows * settings_.record_size;
-  replica_.log.append(ctx.storage(), std::make_shared<const LogRecord>(std::move(record)), size);
+  const bool is_promotion = record.begins.has_value();
+  replica_.log.buffer(std::make_shared<const LogRecord>(std::move(record)), size);
+  if (!settings_.flush_delay || is_promotion || ctx.is_stopping())
+    replica_.log.write_buffer(ctx.storage());
+  else if (flush_due_ == TimerId{})
+    flush_due_ = ctx.set_timer(kFlushDue, *settings_.flush_delay);
   if (WriteAheadLog::is_compaction_due(ctx.storage())) replica_.compact_log(ctx, senders_.oldest_needed());
 }
 
@@ -180,6 +185,7 @@ void Primary::advance_commit(Context& ctx) {
     ctx.record(kCommitModeChanged, kNoNode, 0);
   }
   if (const std::int64_t position = is_degraded_ ? flushed : confirmed; position >= opens_at_) commit_to(ctx, position);
+  if (settings_.flush_delay && committed_ >= opens_at_) commit_to(ctx, replica_.log.length());
   for (; !waiting_.empty() && waiting_.front().position <= committed_; waiting_.pop_front())
     server_.respond(ctx, waiting_.front().caller, waiting_.front().answer);
   if (committed_ < opens_at_) return;
@@ -219,8 +225,8 @@ void Primary::delete_log(Context& ctx) {
     ctx.record(kSlotInvalidated, owner, position);
     replica_.save_slots(ctx);
   }
-  std::int64_t needed =
-      std::min({volume.start_of_last(settings_.log_keep, end), committed_, replica_.slots.oldest().value_or(end)});
+  std::int64_t needed = std::min({volume.start_of_last(settings_.log_keep, end), committed_, replica_.log.flushed(),
+                                  replica_.slots.oldest().value_or(end)});
   if (settings_.has_standby_slots) needed = std::min(needed, senders_.oldest_retained(std::max(limit, first_)));
   first_ = std::max(first_, needed);
   if (const bool is_full = volume.between(first_, end) >= settings_.log_disk;
@@ -246,6 +252,10 @@ void Primary::on_tick(Context& ctx) {
 
 void Primary::on_timer(Context& ctx, TimerId timer) {
   if (timer == renewal_due_) return renew_key(ctx);
+  if (timer == flush_due_) {
+    flush_due_ = {};
+    return replica_.log.write_buffer(ctx.storage());
+  }
   changes_.on_timer(ctx, timer);
 }
 

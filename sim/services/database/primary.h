@@ -81,7 +81,7 @@ class Primary {
   std::deque<Waiting> waiting_;
   std::vector<StoredEvent> events_;  // of the write that is being executed
   Switchover switchover_;
-  TimerId renewal_due_;
+  TimerId renewal_due_, flush_due_;
   std::vector<NodeId> picked_;  // the standbys to name once the renewal has succeeded
   bool is_degraded_ = false;    // by synchronous_timeout
   bool is_disk_full_ = false;

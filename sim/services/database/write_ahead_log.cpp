@@ -65,9 +65,22 @@ void WriteAheadLog::hold(LogRecordPtr record) {
 }
 
 void WriteAheadLog::append(Storage& storage, LogRecordPtr record, Bytes size) {
-  storage.append_shared(kWal, record, size);
-  disk_.wrote();
+  buffer(std::move(record), size);
+  write_buffer(storage);
+}
+
+void WriteAheadLog::buffer(LogRecordPtr record, Bytes size) {
   hold(std::move(record));
+  buffered_.push_back(size);
+}
+
+void WriteAheadLog::write_buffer(Storage& storage) {
+  std::int64_t position = length() - std::ssize(buffered_);
+  for (const Bytes size : buffered_) {
+    storage.append_shared(kWal, at(position++), size);
+    disk_.wrote();
+  }
+  buffered_.clear();
 }
 
 void WriteAheadLog::truncate(Storage& storage, std::int64_t length) {
@@ -87,7 +100,7 @@ std::int64_t WriteAheadLog::common_length(const std::vector<Timeline>& primary) 
 }
 
 void WriteAheadLog::sync(Context& ctx) {
-  if (disk_.begin_sync(ctx)) flushing_ = length();
+  if (disk_.begin_sync(ctx)) flushing_ = length() - std::ssize(buffered_);
 }
 
 void WriteAheadLog::on_synced(SyncId sync) {

@@ -57,6 +57,9 @@ class WriteAheadLog {
   // The records of the checkpoint must never be truncated. Does nothing unless they are durable.
   void compact(Storage& storage, Checkpoint checkpoint);
   void append(Storage& storage, LogRecordPtr record, Bytes size);
+  // The record stays in memory until write_buffer().
+  void buffer(LogRecordPtr record, Bytes size);
+  void write_buffer(Storage& storage);
   void truncate(Storage& storage, std::int64_t length);
 
   std::int64_t first() const { return first_; }
@@ -86,6 +89,7 @@ class WriteAheadLog {
   void hold(LogRecordPtr record);
 
   std::vector<LogRecordPtr> records_;
+  std::vector<Bytes> buffered_;  // the sizes of the last records, which are not written yet
   std::int64_t first_ = 0;  // the position of records_[0]
   History history_ = std::make_shared<const std::vector<Timeline>>(1);
   LogVolume volume_;

@@ -55,7 +55,9 @@ class Facts:
                    for verb, name in self.hits)
 
     def loses_disk(self, kinds):
-        return self.nemesis.get("disk") == "lose" and self.hit(kinds, ENDS)
+        """All of it, or what was not written back."""
+        return ((self.nemesis.get("disk") == "lose" and self.hit(kinds, ENDS))
+                or (self.has(kinds, "disk.fsync", False) and self.hit(kinds, "crash")))
 
     def commands(self, verbs):
         return any(verb in fault for verb in verbs.split() for fault in self.faults)
@@ -143,8 +145,10 @@ RULES = [
          lambda f: f.has("relay", "on_missing_offset", "latest") and f.hit("relay", ENDS)),
     Rule("`on_stale: any`", SESSION, lambda f: f.has("query-router", "on_stale", "any")),
 
-    Rule("`deduplicate: false` applies a repeated write again", f"exactly-once linearizability {SESSION}",
-         lambda f: f.has(STORES, "deduplicate", False)),
+    Rule("Without `deduplicate`, a repeated write is applied again", f"linearizability {SESSION}",
+         lambda f: f.repeats_calls() and f.has(KEYED_STORES, "deduplicate", None, False)),
+    Rule("`flush_delay` acknowledges a write that is only in memory", f"{MIGRATED} {EVENTS}",
+         lambda f: f.has("database", "flush_delay") and f.hit("database", ENDS)),
     Rule("`idempotent: false` applies every attempt of a call",
          f"exactly-once commands-once linearizability {SESSION}", lambda f: f.has("*", "calls.*.idempotent", False)),
     Rule("`event_ids: fresh`", "commands-once", lambda f: f.has("command-handler", "event_ids", "fresh")),

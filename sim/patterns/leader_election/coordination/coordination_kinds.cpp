@@ -4,6 +4,7 @@
 #include "patterns/leader_election/coordination/etcd_backend.h"
 #include "patterns/leader_election/coordination/zookeeper_backend.h"
 #include "services/coordination/config_events.h"
+#include "services/data/fsync_setting.h"
 #include "services/election/candidate_events.h"
 
 namespace orrery::coordination {
@@ -24,11 +25,7 @@ constexpr FollowedProduct kZooKeeperFollows[] = {
          "ZAB (the servers replicate with Raft); observers; access control lists; container and TTL nodes"}};
 
 Parameters with_raft_parameters(bool is_etcd, std::vector<Parameter> list) {
-  list.push_back(
-      {"random_phase", ParameterType::boolean, "false", "",
-       "If true, the leader's checks for expired leases or sessions have a random phase, as on a real server, and the "
-       "renewals of ZooKeeper clients that are connected to a follower reach the leader up to half a tick late. If "
-       "false, the checks are at whole intervals after the start of the run"});
+  list.push_back(kDeduplicateParameter);
   for (Parameter parameter : Raft::parameters) {
     if (parameter.path == "pre_vote" || parameter.path == "check_quorum") parameter.default_text = "true";
     if (parameter.path == "snapshot_after") parameter.default_text = "100000";
@@ -36,6 +33,7 @@ Parameters with_raft_parameters(bool is_etcd, std::vector<Parameter> list) {
       parameter.default_text = "true";
     if (is_etcd && parameter.path == "trailing_logs") parameter.default_text = "5000";
     list.push_back(parameter);
+    if (parameter.path == "disk.sync") list.push_back(kFsyncParameter);
   }
   return Parameters(std::move(list));
 }

@@ -21,8 +21,7 @@ Coordinator::Coordinator(const ParameterValues& values, Machine* machine)
     : Raft(values, std::unique_ptr<StateMachine>(machine), true),
       groups_(system_of(values)),
       machine_(*machine),
-      backend_(machine->backend()),
-      has_random_phase_(values.boolean("random_phase")) {
+      backend_(machine->backend()) {
   // etcd's ServerConfig.ReqTimeout.
   if (values.has("forwarding") && values.boolean("forwarding"))
     forward_requests(Duration::seconds(5) + settings().election_timeout.low * 2);
@@ -99,7 +98,7 @@ void Coordinator::apply_internal(Context& ctx, const raft::Entry& entry) {
     if (!is_caught_up_) flush(ctx);
     is_caught_up_ = true;
     if (role() == Role::leader && !backend_.is_leading()) {
-      if (has_random_phase_) backend_.draw_phases(ctx.random(kExpiryTimer), ctx.peers().size());
+      backend_.draw_phases(ctx.random(kExpiryTimer), ctx.peers().size());
       backend_.start_leading(ctx.clock());
     }
   }

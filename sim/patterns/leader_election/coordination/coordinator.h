@@ -60,7 +60,6 @@ class Coordinator : public Raft {
   const SystemGraph& groups_;
   Machine& machine_;
   Backend& backend_;
-  const bool has_random_phase_;
   std::map<ClientId, OpenConnection> connections_;  // of a leader
   // False while a restarted server replays its log, whose leases ended long ago.
   bool is_caught_up_ = false;

@@ -20,11 +20,13 @@ void RedisShard::tick(Context& ctx) {
   const Instant now = last_tick_ = ctx.clock();
   if (health_.has_failed(master_)) on_failed(ctx, master_);
   if (syncing_since_ && now - *syncing_since_ >= kSyncTimeout) ask_for_sync(ctx);
+  save_if_due(ctx);
   constexpr std::int64_t kTicksPerExtraPing = 10;
-  if (cron_ && ++tick_count_ % kTicksPerExtraPing == 0) {
+  if (++tick_count_ % kTicksPerExtraPing == 0) {
     ping_one_at_random(ctx);
-    // replicationCron in replication.c of Redis 7.0.15. Only a shutdown reads the offset.
-    if (!is_master() && shutdown_timeout_ > Duration()) ctx.send(node_of(master_), ReplicaOffset{offset(ctx)});
+    // replicationCron in replication.c of Redis 7.0.15. Only a shutdown and min_replicas read the report.
+    if (!is_master() && !syncing_since_ && (shutdown_timeout_ > Duration() || min_replicas_ > 0))
+      ctx.send(node_of(master_), ReplicaOffset{offset(ctx)});
   }
   const auto lags = [&](const auto& replica) { return replica.second != offset(ctx); };
   if (shutdown_deadline_ && (now >= *shutdown_deadline_ || std::ranges::none_of(acknowledged_, lags)))
@@ -35,7 +37,6 @@ void RedisShard::tick(Context& ctx) {
     if (node == number_) continue;
     if (is_ping_due(node, now)) ping(ctx, node);
     if (shard_of(node) == shard_of(number_) && health_.is_suspected(node, now)) hears_replicas = false;
-    if (!cron_) fail_if_agreed(ctx, node, owners);
   }
   // A master that hears neither its replicas nor most masters may have been replaced.
   if (now >= writable_from_ && (hears_replicas || hears_majority(owners, now))) ask_for_orphans(ctx);
@@ -46,7 +47,7 @@ void RedisShard::tick(Context& ctx) {
 bool RedisShard::is_ping_due(std::int32_t node, Instant now) const {
   const auto pinged = pinged_.find(node);
   if (pinged == pinged_.end()) return true;
-  if (!cron_ || health_.awaits_pong(node)) return now - pinged->second >= node_timeout_ / 2;
+  if (health_.awaits_pong(node)) return now - pinged->second >= node_timeout_ / 2;
   return now - health_.latest_pong(node) > node_timeout_ / 2;
 }
 
@@ -86,7 +87,7 @@ void RedisShard::fail_if_agreed(Context& ctx, std::int32_t node, std::span<const
   if (!health_.agree(node, owners, last_tick_) || !health_.fail(node, ctx.clock())) return;
   ctx.record(kFailureAgreed, node_of(node));
   for (const NodeId peer : peers_)
-    if (peer != self_ && (is_master() || cron_)) ctx.send(peer, ClusterFail{node});
+    if (peer != self_) ctx.send(peer, ClusterFail{node});
   on_failed(ctx, node);
 }
 

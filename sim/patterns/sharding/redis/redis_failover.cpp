@@ -35,8 +35,9 @@ ClusterBeat RedisShard::make_beat(Context& ctx, bool is_answer) const {
   beat.offset = is_master() ? promoted_at_ : offset(ctx);
   if (is_master()) beat.claim = std::make_shared<const RedisSlots::Claim>(slots_->claim());
   for (std::int32_t node = 0; node < static_cast<std::int32_t>(peers_.size()); ++node)
-    if (health_.is_suspected(node, cron_ ? last_tick_ : ctx.clock())) beat.suspects.push_back(node);
-  if (cron_) beat.pongs = gossip(ctx);
+    if (health_.is_suspected(node, last_tick_)) beat.suspects.push_back(node);
+  beat.started = started_;
+  beat.pongs = gossip(ctx);
   return beat;
 }
 
@@ -53,7 +54,7 @@ void RedisShard::on_beat(Context& ctx, NodeId from, const ClusterBeat& beat) {
   if (beat.master == sender) health_.hear_suspects(sender, beat.suspects, ctx.clock());
   for (const auto& [node, age] : beat.pongs) health_.hear_of_pong(node, ctx.clock() - age);
   // Redis counts the failure reports only when one arrives.
-  if (cron_ && beat.master == sender)
+  if (beat.master == sender)
     for (const std::int32_t node : beat.suspects) fail_if_agreed(ctx, node, masters());
   masters_of_[sender] = beat.master;
   offsets_[sender] = beat.offset;
@@ -65,8 +66,11 @@ void RedisShard::on_beat(Context& ctx, NodeId from, const ClusterBeat& beat) {
     campaign_ = slots_->begin_epoch();
     become_master(ctx);
   }
+  // A restarted master has a new replication id. Its replicas copy its data, even if that is less than they have.
+  const bool has_restarted =
+      std::exchange(starts_.try_emplace(sender, beat.started).first->second, beat.started) != beat.started;
   if (beat.claim && sender == master_ && !syncing_since_) {
-    if (in_sync_at_)
+    if (in_sync_at_ && !has_restarted)
       in_sync_at_ = ctx.clock();
     else
       ask_for_sync(ctx);
@@ -101,15 +105,14 @@ bool RedisShard::owns_any(std::int32_t node) const {
 // of its data waits less.
 void RedisShard::on_failed(Context& ctx, std::int32_t node) {
   health_.fail(node, ctx.clock());
-  if (cron_ && ctx.clock() != last_tick_) return;
+  if (ctx.clock() != last_tick_) return;
   if (is_master() || node != master_ || campaign_timer_ != TimerId{} || !is_data_recent(ctx)) return;
   std::int64_t rank = 0;
   for (const auto& [other, offset] : offsets_)
     if (other != node && masters_of_[other] == master_ && offset > this->offset(ctx)) ++rank;
   const Duration drawn = Duration::milliseconds(ctx.random(kCampaignDraws).between(0, 500));
-  Instant due = ctx.clock() + Duration::milliseconds(500) + drawn + Duration::seconds(rank);
-  if (cron_) due = Ticks(*cron_, last_tick_).at_or_after(due);
-  campaign_timer_ = ctx.set_timer(kCampaignAgain, due - ctx.clock());
+  const Instant due = ctx.clock() + Duration::milliseconds(500) + drawn + Duration::seconds(rank);
+  campaign_timer_ = ctx.set_timer(kCampaignAgain, Ticks(kCron, last_tick_).at_or_after(due) - ctx.clock());
 }
 
 // The node timeout does not count towards the age: every failover waits that long.
@@ -169,13 +172,14 @@ void RedisShard::become_master(Context& ctx) {
   slots_->take_over(before, std::exchange(campaign_, 0));
   ctx.cancel_timer(std::exchange(campaign_timer_, TimerId{}));
   promoted_at_ = offset(ctx);
+  unsynced_replicas_.clear();
   syncing_since_.reset();
   end_manual(ctx);
   ctx.record(kPromoted, node_of(before), slots_->epoch(), promoted_at_);
   keep_slots(ctx);
   weigh_anew();
   tell_claim(ctx);
-  if (cron_) update_state(ctx, masters());
+  update_state(ctx, masters());
   if (!moving_) begin(ctx);
 }
 
@@ -189,6 +193,7 @@ void RedisShard::become_replica(Context& ctx, std::int32_t master, std::int64_t 
   campaign_ = 0;
   master_ = master;
   acknowledged_.clear();
+  reported_at_.clear();
   end_move(ctx);
   for (std::int64_t slot = 0; slot < keyspace_.pieces; ++slot) {
     close_slot(slot);
@@ -201,6 +206,9 @@ void RedisShard::become_replica(Context& ctx, std::int32_t master, std::int64_t 
 }
 
 void RedisShard::on_kept(Context& ctx, const Written& written, Bytes size) {
+  ++unsaved_;
+  // Redis takes its last snapshot after its last write.
+  if (ctx.is_stopping() && !save_points_.empty()) save(ctx, size);
   if (keyspace_.replicas == 1 || !slots_ || !is_master()) return;
   if (!written.events.empty()) ctx.record(kWriteStreamed, kNoNode, offset(ctx));
   ReplicaStream stream{offset(ctx), StoredValue::of(written)};
@@ -208,6 +216,14 @@ void RedisShard::on_kept(Context& ctx, const Written& written, Bytes size) {
   for (const auto& [slot, progress] : gone_) stream.gone[slot] = {progress.batches, progress.moved};
   for (const auto& [node, master] : masters_of_)
     if (master == number_ && node != number_) ctx.send(node_of(node), stream);
+}
+
+// refreshGoodSlavesCount in replication.c, which counts whole seconds.
+bool RedisShard::has_enough_replicas() const {
+  const auto is_good = [&](const auto& replica) {
+    return last_tick_ - replica.second < min_replicas_lag_ + Duration::seconds(1);
+  };
+  return std::ranges::count_if(reported_at_, is_good) >= min_replicas_;
 }
 
 void RedisShard::on_stream(Context& ctx, const ReplicaStream& stream) {
@@ -232,12 +248,17 @@ void RedisShard::retry_sync(Context& ctx) {
   if (syncing_since_) syncing_since_ = ctx.clock() - kSyncTimeout;
 }
 
+void RedisShard::replace_data(Context& ctx, const FullSync& copy) {
+  const Written written{.gone = [](std::int64_t) { return true; }, .part = copy.part};
+  data_.take_in(written);
+  keep(ctx, written, copy.size);
+  offset_base_ = copy.offset - log_length(ctx);
+}
+
 void RedisShard::on_full_sync(Context& ctx, const FullSync& sync) {
   if (is_master()) return;
-  Written written{.gone = [](std::int64_t) { return true; }, .part = sync.part};
-  data_.take_in(written);
-  keep(ctx, written, sync.size);
-  offset_base_ = sync.offset - log_length(ctx);
+  replace_data(ctx, sync);
+  if (!has_append_only_file_) save(ctx, 0);  // the copy arrives as a snapshot file
   syncing_since_.reset();
   in_sync_at_ = ctx.clock();
   is_barred_ = false;
@@ -253,9 +274,12 @@ void RedisShard::tell_owners(Context& ctx, NodeId client, const AskSlotOwners&) 
   ctx.send(client, std::move(owners));
 }
 
-// Replicas will copy the master that has the latest configuration epoch.
+// Replicas will copy the master that has the latest configuration epoch. Until they have copied a restarted master, one
+// of them may still replace it.
 bool RedisShard::audit(Context& ctx, Audit& audit) {
-  if (slots_ && is_master()) audit.ranks(Audit::kOwnPartition, slots_->epoch(), audit.is_running());
+  const bool is_settled =
+      std::ranges::all_of(unsynced_replicas_, [&](std::int32_t node) { return health_.has_failed(node); });
+  if (slots_ && is_master()) audit.ranks(Audit::kOwnPartition, slots_->epoch(), audit.is_running() && is_settled);
   // A replica, also a paused one, will apply the stream that is on its way.
   if (audit.is_running() && slots_ && !is_master() && !syncing_since_) {
     Data coming(make_machine(data_settings_, 0));

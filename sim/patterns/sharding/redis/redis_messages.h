@@ -21,6 +21,7 @@ struct ClusterBeat {
   std::int32_t master = 0;  // whose replica the sender is, or itself
   std::int64_t offset = 0;  // how much of its master's stream it has; of a master that took over: had then
   std::shared_ptr<const RedisSlots::Claim> claim;  // of a master
+  Instant started;                                 // of its process, which stands for its replication id
   std::vector<std::int32_t> suspects;
   struct Pong {
     std::int32_t node;

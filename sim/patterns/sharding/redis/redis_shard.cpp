@@ -22,6 +22,11 @@ constexpr Duration kWritableDelay = Duration::seconds(2);
 // Of MIGRATE, as redis-cli sets it.
 constexpr Duration kMigrateTimeout = Duration::seconds(60);
 
+// Linux writes a dirty page back after vm.dirty_expire_centisecs.
+Duration sync_delay_of(const std::string& persistence) {
+  return Duration::seconds(persistence == "always" ? 0 : persistence == "unsynced" ? 30 : 1);
+}
+
 }  // namespace
 
 RedisShard::RedisShard(const ParameterValues& values)
@@ -29,12 +34,15 @@ RedisShard::RedisShard(const ParameterValues& values)
       data_settings_(values),
       node_timeout_(values.duration("node_timeout")),
       shutdown_timeout_(values.duration("shutdown_timeout")),
+      sync_delay_(sync_delay_of(values.word("persistence"))),
+      has_append_only_file_(values.word("persistence") != "snapshots"),
+      save_points_(read_save_points(values).value_or(std::vector<SavePoint>())),
+      min_replicas_(values.integer("min_replicas")),
+      min_replicas_lag_(values.duration("min_replicas_lag")),
       validity_factor_(values.integer("replica_validity_factor")),
       batch_(values.size("copy.batch")),
       pause_(values.duration("copy.pause")),
-      health_(0, node_timeout_) {
-  if (values.has("cron")) cron_ = values.duration("cron");
-}
+      health_(0, node_timeout_) {}
 
 void RedisShard::on_start(Context& ctx) {
   peers_ = ctx.peers();
@@ -42,9 +50,9 @@ void RedisShard::on_start(Context& ctx) {
   health_ = ClusterHealth(number_, node_timeout_);
   if (ctx.clock() == Instant::start()) in_sync_at_ = ctx.clock();
   ShardServer::on_start(ctx);
-  const Duration first = cron_ ? Ticks(*cron_, ctx.random(kTick)).after(ctx.clock()) - ctx.clock() : node_timeout_ / 10;
-  tick_timer_ = ctx.set_timer(kTick, first);
-  if (cron_) tick_count_ = ctx.random(kTick).between(0, 9);
+  started_ = saved_at_ = ctx.clock();
+  tick_timer_ = ctx.set_timer(kTick, Ticks(kCron, ctx.random(kTick)).after(ctx.clock()) - ctx.clock());
+  tick_count_ = ctx.random(kTick).between(0, 9);
 }
 
 void RedisShard::on_restart(Context& ctx) {
@@ -57,8 +65,12 @@ void RedisShard::on_restart(Context& ctx) {
     offset_base_ = kept->offset_base;
   }
   ShardServer::on_restart(ctx);
+  if (!has_append_only_file_) load_snapshot(ctx);
   ctx.record(kCameBack, kNoNode);
   if (slots_ && !is_master()) ask_for_sync(ctx);
+  const auto replicas = static_cast<std::int32_t>(data_settings_.integer("replication_factor"));
+  for (std::int32_t node = number_ / replicas * replicas; node / replicas == number_ / replicas; ++node)
+    if (node != number_) unsynced_replicas_.insert(node);
   // A master that was away first hears whether another has taken its place.
   is_down_ = true;
   writable_from_ = ctx.clock() + kWritableDelay;
@@ -66,6 +78,7 @@ void RedisShard::on_restart(Context& ctx) {
 
 // prepareForShutdown in server.c of Redis 7.0.15. The wait ends at a tick.
 void RedisShard::on_stop(Context& ctx) {
+  if (!save_points_.empty()) save(ctx, data_size());
   ShardServer::on_stop(ctx);
   if (slots_ && is_master() && !acknowledged_.empty()) shutdown_deadline_ = ctx.clock() + shutdown_timeout_;
 }
@@ -92,11 +105,15 @@ void RedisShard::on_message(Context& ctx, const Envelope& envelope) {
       [&](const SlotWasSet& set) { on_slot_set(ctx, set); },
       [&](const ClusterFail& fail) { on_failed(ctx, fail.node); },
       [&](const ReplicaStream& stream) { on_stream(ctx, stream); },
-      [&](const ReplicaOffset& replica) { acknowledged_[from] = replica.offset; },
+      [&](const ReplicaOffset& replica) {
+        acknowledged_[from] = replica.offset;
+        reported_at_[from] = ctx.clock();
+      },
       [&](const FullSync& sync) { on_full_sync(ctx, sync); },
       [&](const AskSync&) {
         if (!slots_ || !is_master()) return;
         work_on(ctx, 0, [=, this](Context& now) {
+          unsynced_replicas_.erase(number_of(from));
           const StateMachine::Part part = data_.part();
           now.send(from, FullSync{offset(now), part.state, kDefaultWireSize + part.size + data_size()});
         });
@@ -110,7 +127,7 @@ void RedisShard::on_timer(Context& ctx, TimerId timer) {
     sync_timer_ = {};
     disk_.begin_sync(ctx);
   } else if (timer == tick_timer_) {
-    tick_timer_ = ctx.set_timer(kTick, cron_.value_or(node_timeout_ / 10));
+    tick_timer_ = ctx.set_timer(kTick, kCron);
     work_on(ctx, 0, [this](Context& now) { tick(now); });
   } else if (timer == campaign_timer_) {
     campaign(ctx);
@@ -134,17 +151,17 @@ void RedisShard::on_timer(Context& ctx, TimerId timer) {
 void RedisShard::on_reset(Context& ctx, NodeId peer) {
   ShardServer::on_reset(ctx, peer);
   acknowledged_.erase(peer);
+  reported_at_.erase(peer);
   // A closed link alone raises no suspicion in Redis 7.0: only a ping without a pong does.
-  if (cron_ && health_.awaits_pong(number_of(peer))) pinged_.erase(number_of(peer));
+  if (health_.awaits_pong(number_of(peer))) pinged_.erase(number_of(peer));
   if (is_migrating_ && peer == node_of(moving_->to)) ctx.reset_timer(step_timer_, kStep, kStepAgain);
   if (slots_ && !is_master() && peer == node_of(master_)) retry_sync(ctx);
 }
 
-// appendfsync everysec, and at once during a shutdown.
 void RedisShard::begin_sync(Context& ctx) {
+  if (sync_delay_ == Duration()) return ShardServer::begin_sync(ctx);
   if (ctx.is_stopping()) disk_.begin_sync(ctx);
-  if (sync_timer_ == TimerId{} && disk_.latest() != disk_.durable())
-    sync_timer_ = ctx.set_timer(kFsync, Duration::seconds(1));
+  if (sync_timer_ == TimerId{} && disk_.latest() != disk_.durable()) sync_timer_ = ctx.set_timer(kFsync, sync_delay_);
 }
 
 std::optional<Result> RedisShard::refusal(const ServiceCall& call, std::int64_t) const {
@@ -163,7 +180,10 @@ std::optional<Result> RedisShard::refusal(const ServiceCall& call, std::int64_t)
   }
   const SlotRoute route = slots_->route(keys, call.is_asking);
   switch (route.answer) {
-    case SlotAnswer::served: return std::nullopt;
+    case SlotAnswer::served:
+      if (is_query(operation.what) || data_.machine().is_read(operation.what) || has_enough_replicas())
+        return std::nullopt;
+      break;
     case SlotAnswer::moved: return Result{AnswerStatus::redirected, 0, 0, {node_of(route.node)}};
     case SlotAnswer::ask: return Result{AnswerStatus::redirected, 0, 0, {node_of(route.node), 0, false}};
     case SlotAnswer::cross_slot: return AnswerStatus::failed;
@@ -201,6 +221,9 @@ void RedisShard::on_range(Context& ctx, const Entry& before, const Entry& entry)
     std::vector<std::int64_t> epochs;
     for (std::int32_t node = 0; node < count; ++node) epochs.push_back(node % replicas == 0 ? node / replicas + 1 : 0);
     master_ = number_ / replicas * replicas;
+    // The run begins with the replicas connected.
+    for (std::int32_t node = number_ + 1; in_sync_at_ && is_master() && node < number_ + replicas; ++node)
+      reported_at_[node_of(node)] = ctx.clock();
     slots_.emplace(number_, std::move(owners), std::move(epochs), true);
     keep_slots(ctx);
   }

@@ -7,7 +7,7 @@
 //   a node:  replica --its master failed, most masters vote for it--> master --another took its slots--> replica
 //
 // A node does one thing at a time: while it reads, sends or takes in keys it answers nobody, pings neither. It answers
-// writes before they are on the disk, which is synced every second, and before its replicas have them: what it has
+// writes before its replicas have them and, depending on `persistence`, before they are on the disk: what it has
 // acknowledged may be lost with it.
 //
 // Otherwise than in Redis the source of a slot takes the steps of the operator's tool, and clients learn the first map
@@ -28,6 +28,14 @@
 #include "services/protocol/ticks.h"
 
 namespace orrery {
+
+namespace sharding {
+struct SavePoint {
+  std::int64_t seconds = 0, changes = 0;
+};
+// Nothing if `save_points` is malformed.
+std::optional<std::vector<SavePoint>> read_save_points(const ParameterValues& values);
+}  // namespace sharding
 
 class RedisShard final : public ShardServer {
  public:
@@ -75,7 +83,7 @@ class RedisShard final : public ShardServer {
   bool is_held(std::int64_t) const override { return false; }
   bool holds_writes() const override { return manual_ && is_master(); }
   std::optional<Result> refusal(const ServiceCall& call, std::int64_t position) const override;
-  SyncedDisk::Write awaited() const override { return 0; }
+  SyncedDisk::Write awaited() const override { return sync_delay_ == Duration() ? disk_.latest() : 0; }
   void begin_sync(Context& ctx) override;
   void on_range(Context& ctx, const Entry& before, const Entry& entry) override;
   void on_kept(Context& ctx, const Written& written, Bytes size) override;
@@ -100,6 +108,11 @@ class RedisShard final : public ShardServer {
   void set_slot(Context& ctx, NodeId from, const sharding::SetSlot& order);
   bool is_here(std::int64_t key, std::int64_t slot) const;
   void keep_slots(Context& ctx);
+
+  // Snapshots: redis_snapshots.cpp.
+  void save(Context& ctx, Bytes size);
+  void save_if_due(Context& ctx);
+  void load_snapshot(Context& ctx);
 
   // Pings and the state of the cluster: redis_cron.cpp.
   void tick(Context& ctx);
@@ -127,6 +140,8 @@ class RedisShard final : public ShardServer {
   void on_vote(Context& ctx, NodeId from, const sharding::PromotionVote& vote);
   void become_master(Context& ctx);
   void become_replica(Context& ctx, std::int32_t master, std::int64_t its_offset);
+  void replace_data(Context& ctx, const sharding::FullSync& copy);
+  bool has_enough_replicas() const;
   void on_stream(Context& ctx, const sharding::ReplicaStream& stream);
   void ask_for_sync(Context& ctx);
   void retry_sync(Context& ctx);
@@ -152,10 +167,15 @@ class RedisShard final : public ShardServer {
   NodeId shard_of(std::int32_t number) const { return keyspace_.shard_of(node_of(number), peers_.front()); }
 
   static constexpr Duration kSyncTimeout = Duration::seconds(60);  // repl-timeout
+  static constexpr Duration kCron = Duration::milliseconds(100);   // hz 10
 
   const ParameterValues data_settings_;
   const Duration node_timeout_, shutdown_timeout_;
-  std::optional<Duration> cron_;
+  const Duration sync_delay_;  // of the append-only file
+  const bool has_append_only_file_;
+  const std::vector<sharding::SavePoint> save_points_;  // empty with an append-only file
+  const std::int64_t min_replicas_;
+  const Duration min_replicas_lag_;
   const std::int64_t validity_factor_;  // 0: a replica is always eligible
   const Bytes batch_;
   const Duration pause_;  // between two batches
@@ -170,11 +190,15 @@ class RedisShard final : public ShardServer {
   bool is_migrating_ = false;
   Instant migrating_since_;
   TimerId sync_timer_;
+  Instant started_, saved_at_;
+  std::int64_t unsaved_ = 0;  // changes since the latest snapshot
 
   sharding::ClusterHealth health_;
   std::map<std::int32_t, Instant> pinged_;
   std::map<std::int32_t, std::int32_t> masters_of_;  // as the others say
   std::map<std::int32_t, std::int64_t> offsets_;
+  std::map<std::int32_t, Instant> starts_;
+  std::set<std::int32_t> unsynced_replicas_;  // of a restarted master: they may still have what it has lost
   bool is_down_ = false;  // the cluster, as far as this node can tell
   Instant writable_from_, last_tick_;
   std::int64_t tick_count_ = 0;
@@ -190,6 +214,7 @@ class RedisShard final : public ShardServer {
   bool is_barred_ = false;             // from promotion; to report it once
   std::optional<ManualFailover> manual_;
   std::map<NodeId, std::int64_t> acknowledged_;  // offsets, by connected replica
+  std::map<NodeId, Instant> reported_at_;        // by connected replica
   std::optional<Instant> shutdown_deadline_;     // while a stopping master waits for them
 };
 

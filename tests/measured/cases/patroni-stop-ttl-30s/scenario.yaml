@@ -7,6 +7,7 @@ system:
     count: 3
     like: patroni
     fsync: off
+    failover: { shutdown_time: lognormal median=2s sigma=0.2 }  # two overloaded cores
   writer:
     kind: client
     arrivals: closed think=100ms

@@ -14,7 +14,7 @@ system:
     directory: directory
     calls:
       shard: { timeout: 200ms, retry: { max_attempts: 1000, backoff: 50ms..50ms, jitter: none } }
-  shard: { kind: shard, count: 6, like: redis, cluster-replicas: 1, cluster-node-timeout: 2000, directory: directory }
+  shard: { kind: shard, count: 6, like: redis, save: "", cluster-replicas: 1, cluster-node-timeout: 2000, directory: directory }
   directory: { kind: shard-directory, shards: shard, placement: slots, chunks: 48, items: 1 }
 faults:
   - { at: 12s..14s, kill: shard-1 }  # the master of the key

@@ -8,6 +8,7 @@ system:
     like: zookeeper
     tickTime: 500
     forceSync: no
+    activation_time: lognormal median=550ms sigma=0.4  # two overloaded cores
   writer:
     kind: client
     arrivals: closed think=50ms

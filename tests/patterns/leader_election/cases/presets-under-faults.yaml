@@ -9,7 +9,7 @@ system:
     keys: uniform items=10
     mix: { get: 50%, put: 50% }
     calls: { server: { timeout: 300ms, balance: leader, retry: { max_attempts: 4 } } }
-  server: { kind: etcd, count: 5, like: etcd-3.4 }
+  server: { kind: etcd, count: 5, like: etcd-3.4, deduplicate: true }
 nemesis: { of: server, during: 2s..15s }
 variants:
   - { id: etcd }

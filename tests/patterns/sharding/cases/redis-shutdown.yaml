@@ -4,7 +4,7 @@ run_for: 14s
 system:
   user: { kind: client, arrivals: closed think=100ms, keys: uniform items=1, mix: { put: 100% }, calls: { router: { timeout: 1s } } }
   router: { kind: shard-router, directory: directory, calls: { shard: { timeout: 100ms } } }
-  shard: { kind: shard, count: 9, hand_over: redis, replication_factor: 3, cron: 100ms, node_timeout: 500ms, shutdown_timeout: 5s, directory: directory }
+  shard: { kind: shard, count: 9, hand_over: redis, replication_factor: 3, node_timeout: 500ms, shutdown_timeout: 5s, directory: directory }
   directory: { kind: shard-directory, shards: shard, placement: slots, chunks: 48, items: 1 }
 faults:
   - { at: 3s, pause: shard-3 }
