@@ -38,6 +38,7 @@ struct NodeConfig {
   Duration cold_for = {};
   // When it gives up any silent stream, and one within its group, if that is before StreamSpec::reset_after.
   Duration reset_after = Duration::max(), peer_reset_after = Duration::max();
+  bool has_fsync = true;
 };
 
 struct WorldConfig {

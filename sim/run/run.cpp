@@ -130,6 +130,7 @@ WorldConfig world_config(const Scenario& scenario, const RunRequest& request, st
     if (group.kind->parameters->find("disk.sync") != nullptr) node.disk_sync = group.values.distribution("disk.sync");
     if (group.values.has("reset_after")) node.reset_after = group.values.duration("reset_after");
     if (group.values.has("peer_reset_after")) node.peer_reset_after = group.values.duration("peer_reset_after");
+    node.has_fsync = !group.values.has("disk.fsync") || group.values.boolean("disk.fsync");
   }
   return config;
 }
