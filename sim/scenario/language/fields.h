@@ -18,13 +18,6 @@ namespace orrery {
 
 struct ReadVariant;
 
-// Where a run differs from what the manifest asks for. It applies while the setting at `path` has the value `when`.
-// An absent setting has the value `none`, and an empty `when` stands for any other. Without a path, it always applies.
-struct ManifestCaveat {
-  std::string group, text;
-  std::string path = "deployment", when = {};
-};
-
 // A setting of a product or a manifest that could affect a result, but is not modelled. left_out.h judges it.
 struct UnmodelledSetting {
   std::string group;
@@ -45,7 +38,6 @@ struct LoadContext {
   // Settings that depend on another, each with a warning if it has no effect in this variant.
   std::vector<std::pair<Place, std::string>> conditional = {};
   std::vector<std::string> handled_labels = {};  // keys under `handles` that are not plain names
-  std::vector<ManifestCaveat> approximations = {};
   std::vector<UnmodelledSetting> unmodelled = {};
   bool is_stored = false;  // by an earlier version; see stored_settings.h
 };
