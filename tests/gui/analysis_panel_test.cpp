@@ -212,7 +212,7 @@ TEST_CASE("a variant and its found failure are compared by name, each with a cur
   AnalysedWindow one;
   // Its expectations accept the loss.
   const std::string shipped = read_scenario_text("publish-subscribe/fail-over").value().text;
-  one.openText(QString::fromStdString(shipped.substr(0, shipped.find("\nexpect:") + 1)));
+  one.openText(QString::fromStdString(shipped.substr(0, shipped.find("\nexpect:")) + "\naccept: [repeated effects]\n"));
   one.analyse("random-faults");
   one.reruns([&] { one.click("Watch the failure"); });
   emit one.window.room()->comparisonWanted(0, one.window.room()->branch());

@@ -221,7 +221,8 @@ TEST_CASE("each pattern that fits becomes part of a working system (long)") {
     const std::string text = after(system, choices->back().apply(system)).text();
     INFO(id << " gives " << text);
     CHECK(text != system.text());
-    const auto run = runOfText(withOverride(text, {}, "run_for", "1s").value() +
+    // In a shorter run, the requests before a first election would be an outage.
+    const auto run = runOfText(withOverride(text, {}, "run_for", "5s").value() +
                                "expect: [{ metric: success_rate, of: client, during: 500ms..1s, at_least: 95% }]\n");
     CHECK(verdict_of(run->session()->file().result().value_or(RunResult())) == Verdict::held);
     ++applied;
