@@ -112,6 +112,8 @@ Json on_verdict(const Json& request) {
   const Badge badge = badge_of(scenario, checked);
   const bool has_prose = all_held(find_comparisons(required(cli::load_each(text_of(request), {}, {})), results));
   std::string sentence = scenario.result.texts.empty() ? "" : findings_instead_of(scenario.result, results[0]);
+  // The line below the scene has no room for the circumstances. The details have them.
+  if (const std::size_t end = sentence.find(". "); end != std::string::npos) sentence.resize(end + 1);
   if (sentence.empty() && has_prose) sentence = joined_sentence_text(scenario.result, results);
   if (sentence.empty()) sentence = sentence_text(outline.sentence, own, has_prose, outline.faults);
   const std::vector<Finding> findings = findings_of(own, comparisons);

@@ -7,4 +7,4 @@ system:
   web: { kind: service, workers: 4, service_time: empirical file=times.csv }
 variants:
   - { id: many, title: Four workers }
-  - { id: few, title: One worker, set: { system.web.workers: 1 } }
+  - { id: few, title: One worker, set: { system.web.workers: 1, accept: [failed requests at users] } }
