@@ -125,6 +125,16 @@ Json outlier_detection(const ParameterValues& policies, SettingsNotes& notes) {
   Json outlier;
   outlier["consecutive_5xx"] = settings.consecutive;
   outlier["enforcing_consecutive_5xx"] = settings.consecutive > 0 ? kEnforced : 0;
+  if (settings.consecutive_gateway > 0) {
+    outlier["consecutive_gateway_failure"] = settings.consecutive_gateway;
+    outlier["enforcing_consecutive_gateway_failure"] = kEnforced;
+  }
+  if (settings.splits_local) {
+    outlier["split_external_local_origin_errors"] = true;
+    outlier["consecutive_local_origin_failure"] = settings.consecutive_local;
+    outlier["enforcing_consecutive_local_origin_failure"] = settings.consecutive_local > 0 ? kEnforced : 0;
+    outlier["enforcing_local_origin_success_rate"] = settings.by_local_success_rate ? kEnforced : 0;
+  }
   outlier["interval"] = envoy_duration("interval", settings.interval, notes);
   outlier["base_ejection_time"] = envoy_duration("base_ejection_time", settings.ejection_base, notes);
   outlier["max_ejection_time"] = envoy_duration("max_ejection_time", settings.ejection_max, notes);
@@ -399,6 +409,7 @@ constexpr MissingSetting kMissing[] = {
 constexpr MissingSetting kMissingAtListener[] = {
     {"tls.handshake_time", "it is a cost, not a setting"},
     {"processes", "Envoy is one process; --concurrency sets its threads"},
+    {"shared_state", "Envoy is one process"},
     {"idle_timeout", "set it in the common_http_protocol_options of the listener"},
     {"on_client_timeout", "Envoy always cancels the request"},
     {"status", "use Envoy's local_reply_config"},

@@ -41,6 +41,8 @@ std::string balancing_method(const ParameterValues& policies, SettingsNotes& not
     if (balance.arguments->word("like") != "nginx") notes.add("balance: nginx's least_conn breaks ties differently");
     return "    least_conn;\n";
   }
+  if (balance.name == "weighted-random" && !policies.has("backups"))
+    return balance.arguments->integer("choices") == 2 ? "    random two;\n" : "    random;\n";
   if (balance.name == "client-hash" && !policies.has("backups")) return "    ip_hash;\n";
   if (balance.name == "client-hash")
     notes.add("balance is omitted: nginx does not support backup servers with ip_hash");
@@ -68,6 +70,28 @@ std::string worker_processes(const ExportedCall& call) {
   return count > 1 ? fmt::format("worker_processes {};\n", count) : "";
 }
 
+bool reuses_connections(const ExportedCall& call) {
+  return call.kind == "ambassador" && call.own->has("connection_pool") && call.own->has("connection_pool.max_idle");
+}
+
+// The directives of an upstream block that follow its balancing method.
+std::string worker_state(const ExportedCall& call, SettingsNotes& notes) {
+  std::string text;
+  if (call.kind == "ambassador" && call.own->boolean("shared_state"))
+    text = fmt::format("    zone {} 64k;\n", variable(call.target));
+  if (!reuses_connections(call)) {
+    if (call.kind == "ambassador" && call.own->has("connection_pool") &&
+        call.own->integer("connection_pool.max_requests_per_connection") != 1)
+      notes.add("connection_pool is omitted: nginx reuses connections only with a limit, so set its max_idle");
+    return text;
+  }
+  const std::int64_t requests = call.own->integer("connection_pool.max_requests_per_connection");
+  const Duration idle = notes.milliseconds("keepalive_timeout", call.own->duration("connection_pool.idle_timeout"), 1);
+  return text + fmt::format("    keepalive {};\n    keepalive_timeout {}ms;\n    keepalive_requests {};\n",
+                            call.own->integer("connection_pool.max_idle"), idle / Duration::milliseconds(1),
+                            requests > 0 ? requests : 1'000'000'000);
+}
+
 // What the file is made of: declarations, and what one server does with requests.
 struct Configuration {
   std::string declarations, locations;
@@ -76,11 +100,11 @@ struct Configuration {
   // nginx does not start where it cannot find the name of a server. By default it leaves one out for ten seconds after
   // one failure, of a copy too.
   void add_upstream(const std::string& name, const std::vector<std::string>& instances, const ParameterValues& policies,
-                    SettingsNotes& notes) {
+                    SettingsNotes& notes, std::string_view more = {}) {
     std::string check = fmt::format("max_fails={}", policies.integer("max_fails"));
     if (policies.has("fail_timeout"))
       check += fmt::format(" fail_timeout={}s", policies.duration("fail_timeout") / Duration::seconds(1));
-    declarations += fmt::format("  upstream {} {{\n{}", name, balancing_method(policies, notes));
+    declarations += fmt::format("  upstream {} {{\n{}{}", name, balancing_method(policies, notes), more);
     for (std::size_t position = 0; position < instances.size(); ++position)
       declarations += fmt::format("    server 127.0.0.1:{} {}{};  # {}\n", port++, check,
                                   server_parameters(policies, position), instances[position]);
@@ -120,10 +144,13 @@ std::vector<MissingSetting> unexported(const ParameterValues& values) {
                                       {"slow_start", "only NGINX Plus has a slow start"}};
   constexpr std::string_view kExported[] = {"timeout",   "connect_timeout", "retry",   "max_fails", "fail_timeout",
                                             "like",      "balance",         "weights", "backups",   "host_limit",
-                                            "processes", "pool_size"};
+                                            "processes", "shared_state", "pool_size"};
   for (const Parameter& row : values.declared())
     if (row.path.starts_with("idempotent"))
       missing.push_back({row.path, "nginx treats requests with the methods POST, LOCK and PATCH as not idempotent"});
+    else if (row.path == "connection_pool" || row.path == "connection_pool.max_idle" ||
+             row.path == "connection_pool.idle_timeout" || row.path == "connection_pool.max_requests_per_connection")
+      continue;
     else if (std::ranges::count(kExported, row.path.substr(0, row.path.find('.'))) == 0 && row.path != "slow_start")
       missing.push_back({row.path, "this file covers only timeouts, retries, balancing, splitting and mirroring"});
   return missing;
@@ -168,8 +195,7 @@ Duration read_timeout(const ParameterValues& policies, SettingsNotes& notes) {
   const Duration timeout = policies.duration("timeout");
   if (!is_unlimited(timeout)) return notes.milliseconds("proxy_read_timeout", timeout, 1);
   notes.add("timeout is 24 h instead of none: nginx cannot switch off proxy_read_timeout");
-  if (!policies.has("connect_timeout"))
-    notes.add("connecting usually fails within 75 s, despite proxy_connect_timeout");
+  if (!policies.has("connect_timeout")) notes.add("connecting usually fails within 75 s, despite proxy_connect_timeout");
   return Duration::seconds(86'400);
 }
 
@@ -215,7 +241,7 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
     notes.add_missing(*call.policies, unexported(*call.policies));
     const std::string& target = call.target;
     if (is_split) written.declarations += split(old, target, steps, *call.own);
-    written.add_upstream(target, call.endpoints, *call.policies, notes);
+    written.add_upstream(target, call.endpoints, *call.policies, notes, worker_state(call, notes));
     const std::string to_new = proxying(target, *call.policies, notes);
     if (!is_split) {
       written.locations += fmt::format("    location /{}/ {{\n{}    }}\n", target, to_new);
@@ -234,12 +260,16 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
         target, variable(target), old, steps.front() == kShadow ? "" : "# ", proxying(old, old_policies, notes),
         to_new);
   }
+  if (reuses_connections(first))
+    written.declarations += "  proxy_http_version 1.1;\n  proxy_set_header Connection \"\";\n";
   ExportedCall named = first;
   named.target = fmt::format("{}", fmt::join(targets, ", "));
-  return notes.above(named, fmt::format("{}events {{}}\nhttp {{\n{}"
-                                        "  proxy_next_upstream off;  # one attempt, unless a location says otherwise\n"
-                                        "  server {{\n    listen 127.0.0.1:8000;\n{}  }}\n}}\n",
-                                        worker_processes(first), written.declarations, written.locations));
+  return notes.above(
+      named, fmt::format(
+                 "{}events {{}}\nhttp {{\n{}"
+                 "  proxy_next_upstream off;  # one attempt, unless a location says otherwise\n"
+                 "  server {{\n    listen 127.0.0.1:8000;\n{}  }}\n}}\n",
+                 worker_processes(first), written.declarations, written.locations));
 }
 
 std::string nginx_settings(const ExportedCall& call) { return nginx_routes({call}); }

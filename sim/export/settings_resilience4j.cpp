@@ -205,6 +205,7 @@ constexpr MissingSetting kMissingOfProxy[] = {
     {"idle_timeout", kOfHttpStack},
     {"connection_pool", kOfHttpStack},
     {"processes", kOfHttpStack},
+    {"shared_state", kOfHttpStack},
     {"on_client_timeout", kOfHttpStack},
     {"status", kOfHttpStack},
     {"tls", kOfHttpStack},

@@ -76,26 +76,35 @@ std::string check_connect_timeout(Product product) {
   return duration_text(std::min(product.duration("inter"), product.duration("timeout connect")));
 }
 
-std::string with_reuse(Product product, std::string_view value) {
-  return product.word("http-reuse") == "none" ? "" : std::string(value);
-}
-
 // backend.c, connect_server: a first request may reuse any connection if every failure of that is retried.
 std::string haproxy_sharing(Product product) {
   const auto retries = [&](std::string_view condition) { return lists(product, "retry-on", condition); };
   const bool retries_all = retries("all-retryable-errors") ||
                            (retries("conn-failure") && retries("empty-response") && retries("response-timeout"));
   const std::string& mode = product.word("http-reuse");
-  return with_reuse(product, retries_all && mode != "never" ? "always" : mode);
+  return retries_all && mode != "never" ? "always" : mode;
+}
+
+bool closes_after_response(Product product) {
+  return product.boolean("option http-server-close") || product.boolean("option httpclose");
 }
 
 // The purge leaves out the connections that belong to one client.
 bool shares_connections(Product product) {
-  return product.word("http-reuse") != "none" && product.word("http-reuse") != "never";
+  return product.word("http-reuse") != "never" && !closes_after_response(product);
 }
 
 // With a delay of zero, HAProxy keeps no idle connection.
-bool keeps_idle_connections(Product product) { return product.duration("pool-purge-delay") > Duration(); }
+bool keeps_idle_connections(Product product) {
+  return product.duration("pool-purge-delay") > Duration() && !closes_after_response(product);
+}
+
+// The manual, "timeout http-keep-alive": each stands in for the one before it.
+std::string client_idle_timeout(Product product) {
+  for (const std::string_view name : {"timeout http-keep-alive", "timeout http-request", "timeout client"})
+    if (product.has(name)) return std::string(product.text(name));
+  return {};
+}
 
 std::string haproxy_purge(Product product) {
   return std::string(shares_connections(product) && keeps_idle_connections(product) ? product.text("pool-purge-delay")
@@ -117,11 +126,15 @@ Preset haproxy() {
       {"haproxy",
        "ambassador",
        "",
-       "HAProxy 2.6 in HTTP mode. Without http-reuse, it opens a connection for each request",
+       "HAProxy 2.6 in HTTP mode",
        {{"timeout server", "24h", "ms", "call.timeout", duration, "1us..2147483647ms 0=unlimited"},
         {"timeout connect", "24h", "ms", "call.connect_timeout", duration, "1us..2147483647ms 0=unlimited"},
         {"timeout client", "none", "ms", "idle_timeout", duration, "1us..2147483647ms 0=none"},
-        {"http-reuse", "none", "", "", choice, "none|never|safe|aggressive|always"},
+        {"timeout http-keep-alive", "none", "ms", "", duration, "1us..2147483647ms 0=none"},
+        {"timeout http-request", "none", "ms", "", duration, "1us..2147483647ms 0=none"},
+        {"http-reuse", "safe", "", "", choice, "never|safe|aggressive|always"},
+        {"option http-server-close", "false", "", "", boolean},
+        {"option httpclose", "false", "", "", boolean},
         {"pool-purge-delay", "5s", "ms", "", duration, "0ms..2147483647ms"},
         {"retries", "3", "", "", integer, "0..2147483647"},
         {"retry-on", "conn-failure"},
@@ -144,12 +157,15 @@ Preset haproxy() {
         {"inter", "2s", "ms", "health_check.interval"},
         {"fall", "3", "", "health_check.unhealthy", integer, "1.."},
         {"rise", "2", "", "health_check.healthy", integer, "1.."},
-        without_effect("mode", "the proxy always runs in HTTP mode"),
-        without_effect("maxqueue", "only `timeout queue` limits the queue"),
-        without_effect("timeout http-request", "a request always arrives whole"),
-        without_effect("timeout http-keep-alive", "`timeout client` closes idle client connections"),
-        without_effect("option http-server-close",
-                       "`http-reuse` alone decides whether connections to servers are reused")},
+        not_modelled("mode", "the proxy always runs in HTTP mode", "", "http"),
+        not_modelled("maxqueue", "the queue has no length limit", "timeout queue", "0"),
+        not_modelled("minconn,fullconn", "a server's limit does not follow the load", "maxconn"),
+        not_modelled("pool-max-conn", "idle connections have no limit", "pool-purge-delay", "-1"),
+        not_modelled("cookie,stick-table", "no client sticks to a server", "balance"),
+        not_modelled("observe,agent-check,http-check expect", "only a check's status marks a server down", "check"),
+        not_modelled("option http-keep-alive", "it is the default mode", "option http-server-close", "true"),
+        harmless("bind,default_backend,log,log-format,stats,errorfile,option httplog,option dontlognull,"
+                 "option forwardfor,option log-health-checks,timeout tunnel")},
        {{"call.retry.max_attempts", "retries",
          [](Product product) {
            return std::to_string(failures(product).empty() ? 1 : product.integer("retries") + 1);
@@ -163,9 +179,10 @@ Preset haproxy() {
          }},
         {"call.retry.non_idempotent", "always"},
         {"connection_pool.sharing", "http-reuse", haproxy_sharing},
-        {"connection_pool.order", "", [](Product product) { return with_reuse(product, "fifo"); }},
+        {"connection_pool.order", "fifo"},
+        {"idle_timeout", "timeout client,timeout http-keep-alive,timeout http-request", client_idle_timeout},
         {"connection_pool.purge_interval", "pool-purge-delay", haproxy_purge},
-        {"connection_pool.max_requests_per_connection", "pool-purge-delay",
+        {"connection_pool.max_requests_per_connection", "pool-purge-delay,option http-server-close,option httpclose",
          [](Product product) -> std::string { return keeps_idle_connections(product) ? "" : "1"; }},
         {"call.balance", "balance", haproxy_balance},
         {"call.weights", "weight", [](Product product) { return server_values(product, "weight"); }},
@@ -186,19 +203,18 @@ Preset haproxy() {
         {"health_check.connect_timeout", "", check_connect_timeout},
         {"health_check.timeout", "timeout check", check_timeout}},
        [](Product product) -> Objections {
-         return {
-             warning_if(lists(product, "retry-on", "none") && listed(product.word("retry-on")).size() > 1, "retry-on",
-                        "HAProxy requires 'none' to stand alone in retry-on; the other conditions apply here"),
-             wrong_server_values(product, "weight", {1, 256, 1}),
-             wrong_server_values(product, "backup", kHostFlags),
-             wrong_server_values(product, "maxconn", kHostLimits),
-             unknown_word(product, "retry-on", kConditions),
-             wrong_httpchk(product)};
+         return {error_if(lists(product, "retry-on", "none") && listed(product.word("retry-on")).size() > 1, "retry-on",
+                          "HAProxy requires 'none' to stand alone in retry-on"),
+                 wrong_server_values(product, "weight", {1, 256, 1}),
+                 wrong_server_values(product, "backup", kHostFlags),
+                 wrong_server_values(product, "maxconn", kHostLimits),
+                 unknown_word(product, "retry-on", kConditions),
+                 wrong_httpchk(product)};
        },
        {{"inter,fastinter,downinter,fall,rise,option httpchk,timeout check", "'check'", checks},
         {"timeout queue", "'maxconn'", has_maxconn},
         {"option allbackups", "'backup'", has_backup},
-        {"pool-purge-delay", "'http-reuse' safe, aggressive or always", shares_connections},
+        {"pool-purge-delay", "shared idle connections", shares_connections},
         {"slowstart", "'balance: source'", [](Product product) { return product.word("balance") != "source"; }, "with"},
         {"retries,option redispatch", "a condition in 'retry-on'",
          [](Product product) { return !failures(product).empty(); }}},

@@ -1,6 +1,10 @@
 // The preset of nginx. tests/differential compares it with the real program.
+#include <algorithm>
+
 #include "patterns/preset_proxies.h"
 #include "services/calls/policies/host_set.h"
+#include "text/ascii.h"
+#include "text/words.h"
 
 namespace orrery::products {
 
@@ -47,16 +51,38 @@ std::string nginx_balance(Product product) {
   if (hashes_key(product))
     return lists(product, "hash", "$remote_addr") || lists(product, "hash", "$binary_remote_addr") ? "client-hash"
                                                                                                    : "ring-hash";
-  if (lists(product, "random", "two")) return "least-request choices=2";
-  if (picks_at_random(product) && server_values(product, "weight").empty()) return "random";
+  if (lists(product, "random", "two")) return "weighted-random choices=2";
+  if (picks_at_random(product)) return "weighted-random";
   if (product.boolean("least_conn")) return "least-connections";
   return product.boolean("ip_hash") ? "client-hash" : "weighted-round-robin";
 }
 
 bool has_keepalive(Product product) { return product.has("keepalive"); }
 
-std::string with_keepalive(Product product, std::string_view name) {
-  return has_keepalive(product) ? std::string(product.text(name)) : "";
+std::string with_keepalive(Product product, std::string_view name, std::string_view otherwise = {}) {
+  return std::string(has_keepalive(product) ? product.text(name) : otherwise);
+}
+
+// In lower case. `proxy_set_header` is a map, or lines as nginx has them.
+std::string connection_header(Product product) {
+  const std::string headers = ascii::lower(product.word("proxy_set_header"));
+  const std::vector<std::string_view> all = words(headers);
+  for (auto word = all.begin(); word != all.end(); ++word) {
+    if (word->starts_with("connection=")) return std::string(word->substr(word->find('=') + 1));
+    if (*word == "connection" && word + 1 != all.end()) {
+      std::string value(word[1]);
+      std::erase_if(value, [](char letter) { return letter == '"' || letter == '\''; });
+      return value;
+    }
+  }
+  return "close";
+}
+
+// Otherwise the server closes the connection after its response.
+bool asks_to_keep_alive(Product product) {
+  const std::string header = connection_header(product);
+  return header == "keep-alive" ||
+         (product.word("proxy_http_version") == "1.1" && header != "close" && !header.starts_with('$'));
 }
 
 }  // namespace
@@ -81,6 +107,8 @@ Preset nginx() {
         {"proxy_connect_timeout", "60s", "s", "call.connect_timeout", duration, "0ms.."},
         {"proxy_send_timeout", "60s", "s", "", duration, "0ms.."},
         {"keepalive", "none", "", "connection_pool.max_idle", integer, "1.."},
+        {"proxy_http_version", "1.0", "", "", choice, "1.0|1.1"},
+        {"proxy_set_header", "none"},
         {"keepalive_timeout", "60s", "s", "", duration, "0ms.."},
         {"keepalive_requests", "1000", "", "", integer, "1.. 0=1"},
         {"proxy_next_upstream", "error timeout"},
@@ -97,13 +125,21 @@ Preset nginx() {
         {"max_conns", "none", "", "", text, "0=none"},
         {"proxy_ignore_client_abort", "false", "", "", boolean},
         {"max_fails", "1", "", "call.max_fails", integer, "0.."},
-        {"fail_timeout", "none", "s", "call.fail_timeout"},
-        without_effect("proxy_http_version", "`keepalive` alone decides whether connections are reused"),
-        without_effect("worker_connections", "a worker's connections have no limit"),
-        without_effect("keepalive_time", "the age of a connection has no limit"),
-        without_effect("proxy_buffering", "the proxy always receives a whole response before it forwards it"),
-        without_effect("send_timeout", "sending a response to a client has no time limit")},
-       {{"call.fail_timeout", "", [](Product product) -> std::string { return ejects(product) ? "10s" : ""; }},
+        {"fail_timeout", "10s", "s", "call.fail_timeout"},
+        not_modelled("worker_connections", "a worker's connections have no limit", "limits.requests"),
+        not_modelled("keepalive_time", "the age of a connection has no limit", "keepalive_requests", "1h..|3600.."),
+        not_modelled("proxy_buffering,proxy_request_buffering", "the proxy forwards only whole messages", "", "on"),
+        not_modelled("send_timeout", "sending a response has no time limit", "proxy_read_timeout", "60s..|60.."),
+        not_modelled("proxy_cache", "nginx's cache is not simulated", "cache", "off"),
+        not_modelled("limit_req,limit_conn", "nginx's limits on clients are not simulated", "rate_limit"),
+        not_modelled("client_max_body_size", "no request is too large", "", "0"),
+        not_modelled("gzip", "nothing is compressed", "answer_size", "off"),
+        harmless("listen,server_name,proxy_pass,proxy_redirect,add_header,proxy_hide_header,server_tokens,access_log,"
+                 "error_log,log_format,pid,user")},
+       {{"call.fail_timeout", "fail_timeout",
+         [](Product product) {
+           return std::string(ejects(product) && product.has("fail_timeout") ? product.text("fail_timeout") : "");
+         }},
         {"call.retry.max_attempts", "proxy_next_upstream_tries",
          [](Product product) {
            const std::int64_t tries = retries(product) ? product.integer("proxy_next_upstream_tries") : 1;
@@ -121,7 +157,7 @@ Preset nginx() {
         {"connection_pool.idle_timeout", "keepalive_timeout",
          [](Product product) { return with_keepalive(product, "keepalive_timeout"); }},
         {"connection_pool.max_requests_per_connection", "keepalive_requests",
-         [](Product product) { return with_keepalive(product, "keepalive_requests"); }},
+         [](Product product) { return with_keepalive(product, "keepalive_requests", "1"); }},
         {"connection_pool.extra_attempt", "",
          [](Product product) -> std::string { return retries(product) ? "true" : ""; }},
         {"status.unreachable", "502"},
@@ -130,12 +166,12 @@ Preset nginx() {
         {"call.weights", "weight", [](Product product) { return server_values(product, "weight"); }},
         {"call.backups.hosts", "backup", [](Product product) { return server_values(product, "backup"); }},
         {"call.host_limit.requests", "max_conns", [](Product product) { return server_values(product, "max_conns"); }},
-        {"processes", "worker_processes,zone",
-         [](Product product) { return std::to_string(has_shared_zone(product) ? 1 : nginx_workers(product)); }},
+        {"processes", "worker_processes", [](Product product) { return std::to_string(nginx_workers(product)); }},
+        {"shared_state", "zone", [](Product product) -> std::string { return has_shared_zone(product) ? "true" : ""; }},
         {"call.balance", "least_conn,ip_hash,hash,random", nginx_balance}},
        [](Product product) -> Objections {
          return {
-             warning_if(
+             error_if(
                  product.has("fail_timeout") && product.duration("fail_timeout") % Duration::seconds(1) != Duration(),
                  "fail_timeout", "nginx requires fail_timeout to be a whole number of seconds"),
              error_if(nginx_workers(product) == 0, "worker_processes",
@@ -146,31 +182,35 @@ Preset nginx() {
                       "hash, random, ip_hash and least_conn each set the balancing method; keep only one"),
              wrong_hash(product),
              wrong_random(product),
-             warning_if((hashes_key(product) || picks_at_random(product)) && !server_values(product, "backup").empty(),
-                        "backup", "nginx does not support backup servers with hash or random"),
-             warning_if(product.boolean("ip_hash") && !server_values(product, "backup").empty(), "backup",
-                        "nginx does not support backup servers with ip_hash"),
+             error_if((hashes_key(product) || picks_at_random(product)) && !server_values(product, "backup").empty(),
+                      "backup", "nginx does not support backup servers with hash or random"),
+             error_if(product.boolean("ip_hash") && !server_values(product, "backup").empty(), "backup",
+                      "nginx does not support backup servers with ip_hash"),
              wrong_server_values(product, "weight", {1, kWeightMax, 1}),
              wrong_server_values(product, "backup", kHostFlags),
              wrong_server_values(product, "max_conns", kHostLimits),
-             unknown_word(product, "proxy_next_upstream", kConditions)};
+             unknown_word(product, "proxy_next_upstream", kConditions),
+             not_modelled_if(has_keepalive(product) && connection_header(product).starts_with('$'), "proxy_set_header",
+                             "a variable in the Connection header counts as `close`", "keepalive"),
+             not_modelled_if(product.is_given("proxy_send_timeout") &&
+                                 product.duration("proxy_send_timeout") <
+                                     std::min(product.duration("proxy_read_timeout"), Duration::seconds(60)),
+                             "proxy_send_timeout", "a request always fits into the socket buffers",
+                             "proxy_read_timeout")};
        },
        {{"fail_timeout", "'max_fails' above 0", ejects},
+        {"keepalive", "'proxy_http_version: 1.1' and 'proxy_set_header: { Connection: \"\" }'", asks_to_keep_alive},
         {"keepalive_timeout,keepalive_requests", "'keepalive'", has_keepalive},
         {"proxy_next_upstream_tries,proxy_next_upstream_timeout", "a condition in 'proxy_next_upstream'", retries}},
        {{"the number of cores for `worker_processes: auto` (here there are 4 workers)", "",
-         [](Product product) { return product.word("worker_processes") == "auto" && !has_shared_zone(product); }},
-        {"`proxy_send_timeout`, which matters only if a request exceeds the socket buffers", "",
-         [](Product product) { return product.is_given("proxy_send_timeout"); }},
+         [](Product product) {
+           return product.word("worker_processes") == "auto" && (!has_shared_zone(product) || has_keepalive(product));
+         }},
         {"the addresses that `ip_hash` hashes (here each calling node is one /24 network)", "",
          [](Product product) { return product.boolean("ip_hash"); }},
         {"the text that `hash` hashes (here it is the calling node for a client's address, and otherwise the request's "
          "key, on a consistent ring)",
-         "", hashes_key},
-        {"that `random two` draws two different servers (here it can draw one twice)", "",
-         [](Product product) { return lists(product, "random", "two"); }},
-        {"`random` with weights (here the servers take turns by their weights)", "",
-         [](Product product) { return picks_at_random(product) && !server_values(product, "weight").empty(); }}},
+         "", hashes_key}},
        {"m=1min d=24h w=168h M=720h y=8760h", true}});
 }
 

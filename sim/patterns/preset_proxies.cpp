@@ -14,6 +14,7 @@ Preset plain_proxy(Preset preset) {
                                              {"call.panic_threshold", "0%"},
                                              {"call.pool_size", "0"},
                                              {"status.broken_connection", "502"},
+                                             {"connection_pool", "{}"},
                                              {"connection_pool.wait_for", "own"},
                                              {"limits.connections", "1000000"},
                                              {"limits.requests", "1000000"},
@@ -21,8 +22,6 @@ Preset plain_proxy(Preset preset) {
   preset.unmodelled.insert(
       preset.unmodelled.begin(),
       {{"a timeout that begins again with each part of a slow response", "call.bandwidth call.link_saturated"},
-       {"the round trip that opens a connection, unless connection_pool is set", "call.delay",
-        [](Product product) { return !product.is_given("keepalive") && !product.is_given("http-reuse"); }},
        {"retries of responses with a 4xx status", "call.request_denied"}});
   return preset;
 }

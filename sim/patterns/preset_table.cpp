@@ -41,7 +41,9 @@ Objection unknown_word(Product product, std::string_view name, std::string_view 
   return {};
 }
 
-ProductSetting product_section(std::string_view name) { return {name, "false", "", "", section}; }
+ProductSetting product_section(std::string_view name, std::string_view neutral) {
+  return {.name = name, .default_text = "false", .type = section, .neutral = neutral};
+}
 
 ProductSetting also_named(std::string_view other_names, ProductSetting setting) {
   setting.other_names = other_names;
@@ -170,12 +172,14 @@ Preset client_go() {
       {"m=1min", true}};
 }
 
+std::string_view section_of(std::string_view name) { return name.substr(0, name.rfind('.')); }
+
 // Splits the rows that list several settings.
 std::vector<Preset> with_single_names(std::vector<Preset> table) {
   for (Preset& preset : table)
     for (ProductSetting row : std::exchange(preset.settings, {}))
       for (const std::string_view name : parts_between(row.name, ",")) {
-        row.name = name;
+        row.name = name.starts_with('.') ? kept_text(fmt::format("{}{}", section_of(row.name), name)) : name;
         preset.settings.push_back(row);
       }
   return table;

@@ -15,9 +15,11 @@ std::string translated(const std::string& text, std::string_view table);
 Objection unknown_word(Product product, std::string_view name, std::string_view table);
 
 // Rows of Preset::settings. A section holds the settings whose names begin with its own and a dot.
-ProductSetting product_section(std::string_view name);
+// If it is a list, a further item is accepted only if it has `neutral`, which is KEY=VALUE.
+ProductSetting product_section(std::string_view name, std::string_view neutral = {});
 ProductSetting also_named(std::string_view other_names, ProductSetting setting);
-// In these two, `names` can list several settings, separated by commas. Formulas cannot read their values.
+// In these two, `names` can list several settings, separated by commas. One that begins with a dot is in the section
+// of the name before it. Formulas cannot read their values.
 ProductSetting harmless(std::string_view names);
 // `reason` follows "'NAME' is not modelled:". `neutral` has the values that equal what the model does, separated by
 // `|`. Each is a word, a list with commas, or a number, time or size, or a range of those such as "1h..".

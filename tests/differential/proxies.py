@@ -204,6 +204,13 @@ def fault_yaml(fault):
     return f"  - {{ {time}, {fault['verb']}: backend-{fault['server']}{options.format(**fault)} }}"
 
 
+def connection_settings(case) -> list[str]:
+    """Without keep-alive, the scripted servers close each connection."""
+    if case["product"] == "nginx":
+        return ["proxy_http_version: 1.1", "proxy_set_header: { Connection: '' }"] * proxy_trial.keeps_alive(case)
+    return [] if proxy_trial.keeps_alive(case) else ["option http-server-close: true"]
+
+
 def scenario(case):
     shares = {"get": 100 - case["write_percent"], "put": case["write_percent"]}
     mix = ", ".join(f"{operation}: {share}%" for operation, share in shares.items() if share)
@@ -225,6 +232,7 @@ def scenario(case):
         f"    like: {case['product']}",
         *(f"    {name}: {value if isinstance(value, str) else json.dumps(value)}"
           for name, value in case["settings"].items()),
+        *(f"    {line}" for line in connection_settings(case)),
         *(["    health_check: { queued: false }"] if has_http_checks and not case.get("checks_wait") else []),
         "    upstream_log: true",
         "    calls: { backend: { idempotent: false, idempotent_reads: true } }",

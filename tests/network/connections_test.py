@@ -14,7 +14,7 @@ DECLARATIONS = {
     "tls": ({"tls": {}}, {}, {}),
     "one request on each": ({"connection_pool": {"max_requests_per_connection": 1}}, {}, {}),
     "nginx": ({"like": "nginx"}, {}, {}),
-    "nginx with keepalive": ({"like": "nginx", "keepalive": 32}, {}, {}),
+    "nginx with keepalive": ({"like": "nginx", "keepalive": 32, "proxy_set_header": "Connection keep-alive"}, {}, {}),
     "haproxy": ({"like": "haproxy", "http-reuse": "always"}, {}, {}),
     "envoy": ({"like": "envoy"}, {}, {}),
     "pool_size": ({"kind": "service", "workers": 1000, "service_time": "0s"}, {"pool_size": 20}, {}),

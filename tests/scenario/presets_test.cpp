@@ -122,8 +122,9 @@ TEST_CASE("a preset takes the product's values for off and for no limit") {
   CHECK(preset_values(kConsumer + "max.poll.interval.ms: 2147483647").text("max_poll_interval") == "24h");
   CHECK(preset_values("kind: quorum-store, count: 3, like: cassandra-4.1, gc_grace_seconds: 0").duration("grace") ==
         1_ms);
-  CHECK(proxy_policies("like: envoy, timeout: 0s, per_try_timeout: 0s, max_requests: 4294967295").duration("timeout") ==
-        86400_s);
+  CHECK(
+      proxy_policies("like: envoy, timeout: 0s, per_try_timeout: 0s, stream_idle_timeout: 0s, max_requests: 4294967295")
+          .duration("timeout") == 86400_s);
   CHECK(proxy_policies("like: nginx, fail_timeout: 0").duration("fail_timeout") <= 1_ms);
   CHECK(preset_values("kind: database, count: 2, like: patroni, maximum_lag_on_failover: 0").size("failover.max_lag") <=
         1);
@@ -217,10 +218,10 @@ TEST_CASE("a product's common names set their counterparts, in the product's uni
 TEST_CASE("a setting that the product itself ignores causes one warning at its place") {
   const std::string proxy = "kind: ambassador, calls: { other: {} }, like: ";
   for (const auto& [group, settings] : std::vector<std::pair<std::string, std::string>>{
-           {proxy + "envoy, ", "budget_percent: 25"},
+           {proxy + "envoy, ", "budget_percent: 25;num_retries: 3;consecutive_gateway_failure: 3"},
            {proxy + "envoy, lb_policy: MAGLEV, ", "slow_start_window: 5s"},
            {proxy + "envoy, retry_on: 5xx, budget_percent: 10, ", "max_retries: 0"},
-           {proxy + "haproxy, ", "pool-purge-delay: 1s"},
+           {proxy + "haproxy, http-reuse: never, ", "pool-purge-delay: 1s"},
            {"kind: broker, like: kafka, log.retention.ms: 5000, ", "log.retention.hours: 168"},
            {"kind: database, count: 2, like: patroni, ", "synchronous_commit: remote_apply"}})
     for (const std::string_view setting : parts_between(settings, ";")) {
@@ -257,7 +258,7 @@ TEST_CASE("Envoy's sections set the same as its plain names, and overrides reach
                                                         {"connection_pool.idle_timeout", "4s"},
                                                         {"connection_pool.max_requests_per_connection", "8"}})
     CHECK(values.text(path) == text);
-  CHECK_FALSE(values.has("idle_timeout"));
+  CHECK(values.text("idle_timeout") == "1h");
 
   const auto changed = [&](const std::string& path, const std::string& text) {
     return preset_values(envoy, {"", {{"system.one." + path, text}}});
@@ -331,7 +332,6 @@ TEST_CASE("a product's setting that is wrong or would be ignored is an error at 
            {"kind: ambassador, like: haproxy, timeout server: 1m30s" + call, "one number with one unit"},
            {"kind: ambassador, like: haproxy, timeout server: 25d" + call, "at most"},
            {"kind: ambassador, like: nginx, proxy_next_upstream: http_418" + call, "'http_418' is not modelled"},
-           {"kind: ambassador, like: envoy, num_retries: 3" + call, "retry_on"},
            {"kind: ambassador, like: envoy, retry_policy: { retry_on: 5xx, num_retrys: 2 }" + call, "unknown key"},
            {"kind: ambassador, like: envoy, health_checks: [{ interval: 1s }]" + call, "Envoy requires timeout"},
            {"kind: ambassador, like: envoy, retry_policy: 5xx" + call, "expected a map"},

@@ -13,7 +13,8 @@ Event = tuple[float, str, str, str]  # seconds, name, node, peer
 ZONES = ["a", "b", "c"]
 ROTATIONS = ["round-robin", "weighted-round-robin", "spaced-round-robin"]
 BALANCERS = ROTATIONS + ["random", "least-request", "least-connections", "least-connections like=haproxy", "peak-ewma",
-                         "ring-random", "ring-hash", "maglev table=251", "client-hash", "pick-first"]
+                         "ring-random", "ring-hash", "maglev table=251", "client-hash", "pick-first",
+                         "weighted-random choices=2"]
 BREAKER = {"per": "endpoint", "window": {"calls": 3}, "wait_open": "1s"}
 PROBED = {"sync_period": "0s", "endpoint_delay": "200ms",
           "readiness_probe": {"period": "100ms", "timeout": "50ms", "failure_threshold": 1}}

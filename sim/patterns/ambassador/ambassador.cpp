@@ -29,7 +29,10 @@ constexpr Parameter kRows[] = {
     {"processes", ParameterType::integer, "1", "1..1024",
      "Number of worker processes, which take turns at accepting 16 client connections. Each has its own limits.retries "
      "and its own state of every call policy, such as the counts of host_limit and max_fails. They share health checks "
-     "and the other limits (nginx: worker_processes without a zone)"},
+     "and the other limits (nginx: worker_processes)"},
+    {"shared_state", ParameterType::boolean, "false", "",
+     "Whether the processes share limits.retries and the state of the call policies. Each still has its own "
+     "connections (nginx: zone)"},
     {"limits.connections", ParameterType::integer, "1024", "1..1000000",
      "Maximum number of connections to the backends. A connection carries one request at a time, and further requests "
      "wait for a free connection. A backend without a connection gets one even above the limit (Envoy: "
@@ -123,7 +126,7 @@ std::string Ambassador::contradiction(const ParameterValues& values) {
     return "an ambassador blocks no thread during a call: remove 'execution'";
   if (calls.front().policies.integer("times") != 1)
     return "an ambassador makes one call for each request: remove 'times'";
-  if (values.integer("processes") > 1 && calls.front().policies.has("breaker"))
+  if (policy_states(values) > 1 && calls.front().policies.has("breaker"))
     return "a breaker requires one worker process: remove the breaker, or use one process";
   return {};
 }
@@ -135,6 +138,7 @@ Ambassador::Ambassador(const ParameterValues& values)
       logs_upstream_(values.boolean("upstream_log")),
       cancels_(values.word("on_client_timeout") == "cancel"),
       ignores_client_(values.word("on_client_timeout") == "continue"),
+      reuses_connections_(values.integer("connection_pool.max_requests_per_connection") != 1),
       server_(MessageSize(values.distribution("answer_size"))),
       security_(values),
       pool_(values.has("connection_pool") || values.has("tls")
@@ -145,7 +149,7 @@ Ambassador::Ambassador(const ParameterValues& values)
       route_(
           values_.calls().front(),
           {values.integer("limits.connections"), values.integer("limits.pending"), values.integer("limits.requests")},
-          values.integer("limits.retries"), *this, endpoints_, static_cast<std::size_t>(values.integer("processes"))) {}
+          values.integer("limits.retries"), *this, endpoints_, values) {}
 
 void Ambassador::on_start(Context& ctx) {
   if (values_.has("idle_timeout")) server_.keep_alive().set_timeout(values_.duration("idle_timeout"));
@@ -309,7 +313,8 @@ void Ambassador::forward(Context& ctx, std::uint32_t slot) {
               {request.origin, request.idempotency_key, request.operation, request.size,
                time_until(request.deadline, ctx.clock()), time_until(request.travelling, ctx.clock()), false,
                request.is_cancelled_when_late, request.from},
-              slot, pool_ ? static_cast<std::uint64_t>(request.session.id) : connections_accepted_++);
+              slot,
+              pool_ && reuses_connections_ ? static_cast<std::uint64_t>(request.session.id) : connections_accepted_++);
 }
 
 void Ambassador::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& call) {
@@ -317,7 +322,8 @@ void Ambassador::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
 }
 
 bool Ambassador::acquire_connection(Context& ctx, const ConnectionRequest& request) {
-  return pool_->acquire(ctx, request, requests_[static_cast<std::uint32_t>(request.ticket)].session);
+  const ClientSession session = requests_[static_cast<std::uint32_t>(request.ticket)].session;
+  return pool_->acquire(ctx, request, session, route_.process_of(static_cast<std::uint64_t>(session.id)));
 }
 
 void Ambassador::pass_pool_results(Context& ctx) {

@@ -109,6 +109,7 @@ class Ambassador : public Node, private CallOwner {
   const double work_;  // flop
   const bool logs_upstream_;
   const bool cancels_, ignores_client_;  // on_client_timeout
+  const bool reuses_connections_;        // otherwise each request also counts as a new client connection
 
   Server server_;
   ambassador::PeerSecurity security_;

@@ -21,7 +21,6 @@ ConnectionPool::Sharing ConnectionPool::sharing_named(std::string_view word) {
 ConnectionPool::ConnectionPool(const ParameterValues& values, const Certificate& certificate)
     : values_(values),
       requests_max_(values.integer("connection_pool.max_requests_per_connection")),
-      processes_(values.integer("processes")),
       sharing_(sharing_named(values.word("connection_pool.sharing"))),
       has_shared_queue_(values.word("connection_pool.wait_for") == "any"),
       grants_attempt_(values.boolean("connection_pool.extra_attempt")),
@@ -44,8 +43,9 @@ void ConnectionPool::expire_sessions(Context& ctx, NodeId client, Duration timeo
     if (sharing_ == Sharing::never) idle_.close_owned(ctx, session);
 }
 
-bool ConnectionPool::acquire(Context& ctx, const ConnectionRequest& request, ClientSession session) {
-  const std::int64_t worker = request.address.caller % processes_;
+bool ConnectionPool::acquire(Context& ctx, const ConnectionRequest& request, ClientSession session,
+                             std::size_t process) {
+  const auto worker = static_cast<std::int64_t>(process);
   User user{request.address, request.operation, sharing_ == Sharing::never ? session.id : worker, session.is_new};
   if (const auto idle = idle_.take(request.instance, [&](const PooledConnection& one) { return may_use(user, one); })) {
     assign(user, *idle);

@@ -34,8 +34,8 @@ class ConnectionPool final : private Connector::Owner {
   ClientSession begin_request(Context& ctx, NodeId client);
   void end_request(Context& ctx, NodeId client, ClientSession session, bool is_awaited);
 
-  // Returns true if the try gets an idle connection. Otherwise a result follows.
-  bool acquire(Context& ctx, const ConnectionRequest& request, ClientSession session);
+  // Returns true if the try gets an idle connection. Otherwise a result follows. Processes share no connections.
+  bool acquire(Context& ctx, const ConnectionRequest& request, ClientSession session, std::size_t process);
   // The try must have a connection.
   void send(Context& ctx, ServiceCall call);
   // The response has arrived: the connection can be reused.
@@ -90,7 +90,6 @@ class ConnectionPool final : private Connector::Owner {
 
   const ParameterValues& values_;
   const std::int64_t requests_max_;  // per connection; 0: no limit
-  const std::int64_t processes_;     // they share no connections
   const Sharing sharing_;
   const bool has_shared_queue_, grants_attempt_;
   const Duration session_timeout_;

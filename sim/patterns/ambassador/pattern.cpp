@@ -25,7 +25,7 @@ namespace {
 
 // A budget of tokens does not limit concurrent retries: there is nothing to check.
 std::optional<CheckedBudget> checked_budget(const ParameterValues& ambassador, const ParameterValues& policies) {
-  const std::int64_t processes = ambassador.integer("processes");
+  const std::int64_t processes = ambassador::policy_states(ambassador);
   CheckedBudget budget{ambassador.integer("limits.retries") * processes};
   if (policies.has("hedge")) budget.tries_each += policies.integer("hedge.max");
   if (!policies.has("retry_budget")) return budget;
@@ -49,7 +49,7 @@ std::vector<std::unique_ptr<Checker>> ambassador_checkers(const CheckedGroup& gr
   checkers.push_back(std::make_unique<OneResponse>(group.nodes, group.clients));
   checkers.push_back(std::make_unique<EligibleEndpoints>(
       group.nodes, !calls.empty() && calls.front().policies.word("retry.previous_hosts") == "same",
-      static_cast<std::size_t>(group.values->integer("processes"))));
+      static_cast<std::size_t>(ambassador::policy_states(*group.values))));
   checkers.push_back(std::make_unique<AccessLogTotals>(group.nodes));
   if (group.values->word("peer_authentication") == "strict" || group.values->has("authorization"))
     checkers.push_back(std::make_unique<AuthorizedCallers>(group.nodes, ambassador::authorized_nodes(*group.values)));

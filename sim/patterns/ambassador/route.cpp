@@ -16,11 +16,12 @@ constexpr std::uint64_t kAcceptsInTurn = 16;
 }  // namespace
 
 Route::Route(const Call& call, const UpstreamThresholds& thresholds, std::int64_t retries_max, CallOwner& owner,
-             const Endpoints& endpoints, std::size_t processes)
-    : CallerSet(std::vector<Call>(processes, call), owner),
+             const Endpoints& endpoints, const ParameterValues& proxy)
+    : CallerSet(std::vector<Call>(static_cast<std::size_t>(policy_states(proxy)), call), owner),
       target_(call.target),
       endpoints_(endpoints),
       retries_max_(retries_max),
+      processes_(static_cast<std::size_t>(proxy.integer("processes"))),
       limits_(thresholds) {}
 
 void Route::start(Context& ctx) {
@@ -30,11 +31,11 @@ void Route::start(Context& ctx) {
 }
 
 std::size_t Route::process_of(std::uint64_t connection) const {
-  return static_cast<std::size_t>((earlier_accepts_ + connection) / kAcceptsInTurn % size());
+  return static_cast<std::size_t>((earlier_accepts_ + connection) / kAcceptsInTurn % processes_);
 }
 
 void Route::call(Context& ctx, const CallRequest& request, std::uint64_t ticket, std::uint64_t connection) {
-  (*this)[process_of(connection)].call(ctx, request, ticket);
+  (*this)[process_of(connection) % size()].call(ctx, request, ticket);
   settle(ctx);
 }
 

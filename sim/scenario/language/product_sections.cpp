@@ -72,9 +72,13 @@ class SectionFlattener {
                            fmt::format("{}: expected a map, found {}", section.key, found_text(content)));
       return false;
     }
-    if (items.size() > 1)
-      load_.unmodelled.push_back(
-          {group_, section.key + ".2", items[1].place, "only the first item of the list is used"});
+    const ProductSetting* setting = setting_named(section.key);
+    for (std::size_t i = 1; i < items.size(); ++i)
+      if (setting == nullptr || std::ranges::none_of(items[i].entries, [&](const YamlEntry& entry) {
+            return setting->neutral == fmt::format("{}={}", entry.key, entry.value.text);
+          }))
+        load_.unmodelled.push_back({group_, fmt::format("{}.{}", section.key, i + 1), items[i].place,
+                                    "only the first item of the list is used"});
     for (const YamlEntry& inner : content.entries)
       add({fmt::format("{}.{}", section.key, inner.key), inner.key_place, inner.value});
     return true;

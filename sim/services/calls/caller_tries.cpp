@@ -160,6 +160,7 @@ void Caller::transmit(Context& ctx, std::uint32_t slot, Try& one) {
     message.operation.salt = Digest().add(index(ctx.self())).add(number_).add(one.number).value();
   if (has_separate_connections_) message.from.connection = separate_connection(ctx, one.host, message.from);
   if (has_pool_) {
+    if (outliers_) outliers_->on_connected(*hosts_, one.host);
     owner_.send_pooled(ctx, message);
   } else if (request.delay != nullptr) {
     one.is_in_transit = true;
@@ -269,7 +270,11 @@ void Caller::on_host_result(Context& ctx, const Open& call, HostId host, Attempt
   const bool is_unanswered = outcome == AttemptOutcome::timed_out || outcome == AttemptOutcome::reset;
   // nginx 1.22.1, ngx_http_upstream_test_next: a response that goes to the client is no failure of the server.
   const bool is_retried = is_failure && may_retry(ctx, call);
-  const auto change = outliers_ ? outliers_->on_result(*hosts_, host, is_failure, ctx.clock())
+  // Without a pool, only a response shows that there was a connection.
+  if (outliers_ && !has_pool_ && !is_unanswered) outliers_->on_connected(*hosts_, host);
+  const FailureOrigin answered = call.failure == Failure::error ? FailureOrigin::server : FailureOrigin::gateway;
+  const auto change = outliers_ ? outliers_->on_result(*hosts_, host, is_failure, ctx.clock(),
+                                                       is_unanswered ? FailureOrigin::local : answered)
                                 : max_fails_->on_result(*hosts_, host, is_unanswered || is_retried, ctx.clock());
   if (change) tell_outlier(ctx, *change);
 }

@@ -21,7 +21,8 @@ accept: [failed requests at app]
 """
 DEFAULTS = {"seconds": 20, "arrivals": "constant rate=1/s", "operation": "get", "wait": "60s", "faults": "",
             "call": "idempotent: false, idempotent_reads: true", "backend": "service_time: 1ms"}
-NGINX = "like: nginx, keepalive: 8"
+HTTP_1_1 = "like: nginx, proxy_http_version: 1.1, proxy_set_header: { Connection: '' }"
+NGINX = HTTP_1_1 + ", keepalive: 8"
 DISTANT = "{ at: 0s, delay: proxy <-> backend, by: 50ms }"
 
 
@@ -68,7 +69,8 @@ class Connections(ProgramTest):
     def test_a_pool_that_never_reuses_predicts_what_no_pool_predicts(self) -> None:
         for seed in range(12):
             system, figures = random_system(random.Random(seed)), []
-            for pool in ("", ", connection_pool: { max_requests_per_connection: 1, wait_for: own }"):
+            for pool in (", connection_pool: none",
+                         ", connection_pool: { max_requests_per_connection: 1, wait_for: own }"):
                 self.simulate(**{**system, "proxy": system["proxy"] + pool})
                 figures.append((self.outcomes().count("+"), self.count("attempted")))
             with self.subTest(seed=seed):
@@ -80,7 +82,7 @@ class Connections(ProgramTest):
         rng = random.Random(1)
         for _ in range(2):
             rate, idle = rng.uniform(0.05, 0.1), rng.uniform(0.5, 10)
-            self.simulate(proxy="like: haproxy, connection_pool: {}", arrivals=f"poisson rate={rate:.4f}/s",
+            self.simulate(proxy="like: envoy", call="", arrivals=f"poisson rate={rate:.4f}/s",
                           seconds=round(3000 / rate), faults=DISTANT,
                           backend=f"service_time: 1ms, idle_timeout: {idle:.3f}s")
             expected = 3000 * (math.exp(-rate * (idle - 0.1)) - math.exp(-rate * idle))
@@ -134,8 +136,17 @@ class Connections(ProgramTest):
     @suite.slow
     def test_the_limits_of_a_pool_decide_how_many_connections_three_bursts_open(self) -> None:
         for proxy, opened in ((NGINX, 10 + 2 + 2),
-                              ("like: nginx, keepalive: 16, keepalive_requests: 2", 20),
-                              ("like: nginx, keepalive: 16, keepalive_timeout: 1s", 30),
+                              (HTTP_1_1 + ", keepalive: 16, keepalive_requests: 2", 20),
+                              (HTTP_1_1 + ", keepalive: 16, keepalive_timeout: 1s", 30),
+                              ("like: nginx", 30),
+                              ("like: nginx, keepalive: 16", 30),
+                              ("like: nginx, keepalive: 16, proxy_http_version: 1.1", 30),
+                              ("like: nginx, keepalive: 16, proxy_set_header: { Connection: '' }", 30),
+                              ("like: nginx, keepalive: 16, proxy_set_header: Connection keep-alive", 10),
+                              ("like: envoy, retry_on: 5xx", 10),
+                              ("like: haproxy", 10),
+                              ("like: haproxy, option http-server-close: true", 30),
+                              ("like: haproxy, timeout client: 1min, timeout http-keep-alive: 1s", 30),
                               ("like: haproxy, http-reuse: never", 10),
                               ("like: haproxy, http-reuse: never, timeout client: 1s", 30),
                               ("like: haproxy, http-reuse: safe", 10),
@@ -146,10 +157,22 @@ class Connections(ProgramTest):
                               backend="service_time: 100ms")
                 self.assertEqual((len(self.outcomes()), self.count("connection_opened")), (30, opened))
 
+    def test_writing_out_the_default_of_a_product_changes_nothing(self) -> None:
+        for product, default in (("envoy", "common_http_protocol_options: { idle_timeout: 1h }"),
+                                 ("haproxy", "http-reuse: safe"), ("nginx", "fail_timeout: 10s")):
+            runs = [self.json("run", self.scenario(proxy=f"like: {product}{more}", call=""))["runs"][0]["fingerprint"]
+                    for more in ("", f", {default}")]
+            self.assertEqual(*runs)
+
+    def test_each_worker_keeps_its_own_idle_connections_despite_a_zone(self) -> None:
+        self.simulate(proxy=HTTP_1_1 + ", keepalive: 2, worker_processes: 4, zone: backend 64k", seconds=5,
+                      arrivals="burst rate=1000/s size=64 every=3s", backend="service_time: 100ms")
+        self.assertEqual(self.count("connection_opened") - self.count("connection_closed"), 8)
+
     def test_a_setting_without_effect_gets_a_warning(self) -> None:
-        file = self.scenario(proxy="like: nginx, keepalive_timeout: 5s", backend="idle_timeout: 1s")
+        file = self.scenario(proxy="like: nginx, keepalive: 8, keepalive_timeout: 5s")
         warned = re.findall(r"'(\w+)' has no effect", self.orrery("validate", file).stderr)
-        self.assertCountEqual(warned, ["keepalive_timeout", "idle_timeout"])
+        self.assertCountEqual(warned, ["keepalive", "keepalive_timeout"])
 
 
 if __name__ == "__main__":

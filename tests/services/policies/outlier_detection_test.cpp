@@ -310,3 +310,17 @@ TEST_CASE("a detection that can eject nobody is refused") {
   CHECK(contradiction({{"outlier_detection.consecutive", "0"}, {"outlier_detection.success_rate", "false"}}) ==
         "outlier_detection has no active rule: set consecutive above 0, or enable success_rate or failure_percentage");
 }
+
+TEST_CASE("local failures that are split off form a series only without a connection between them") {
+  OutlierSettings settings = rates_only();
+  settings.splits_local = true;
+  OutlierDetector detector(settings);
+  HostSet set = hosts(5);
+  for (int i = 0; i < 100; ++i) {
+    for (const HostId host : set.members()) detector.on_connected(set, host);
+    CHECK_FALSE(detector.on_result(set, kFirst, true, at(1_s), FailureOrigin::local));
+  }
+  CHECK(detector.on_interval(set, at(10_s)) == std::vector<OutlierChange>{{kFirst, true, OutlierReason::success_rate}});
+  for (int i = 1; i <= 5; ++i)
+    CHECK(detector.on_result(set, kSecond, true, at(11_s), FailureOrigin::local).has_value() == (i == 5));
+}

@@ -44,6 +44,51 @@ class RandomBalancer final : public Balancer {
   }
 };
 
+// nginx 1.22.1, ngx_http_upstream_random_module.c. It falls back to round robin if its draws find no second host.
+class WeightedRandom final : public Balancer {
+ public:
+  explicit WeightedRandom(bool compares_two) : compares_two_(compares_two) {}
+  std::optional<HostId> pick(std::uint64_t key, const HostSet& hosts, RandomStream& random) override {
+    return pick_untried(key, hosts, random, {});
+  }
+  std::optional<HostId> pick_untried(std::uint64_t key, const HostSet& hosts, RandomStream& random,
+                                     std::span<const HostId> tried) override {
+    constexpr int kDrawsMax = 21;
+    std::optional<HostId> first;
+    for (int draws = 0; draws < kDrawsMax && !hosts.eligible().empty(); ++draws) {
+      const HostId host = draw(hosts, random);
+      if (host == first || std::ranges::count(tried, host) > 0) continue;
+      if (!compares_two_) return host;
+      if (first)
+        return hosts.assigned(host) * hosts.weight(*first) > hosts.assigned(*first) * hosts.weight(host) ? *first
+                                                                                                         : host;
+      first = host;
+    }
+    return rotation_.pick_untried(key, hosts, random, tried);
+  }
+  HostId pick_except(std::uint64_t key, const HostSet& hosts, RandomStream& random,
+                     std::span<const HostId> skipped) override {
+    const std::optional<HostId> host = pick_untried(key, hosts, random, skipped);
+    ORRERY_CHECK(host.has_value(), "an eligible host that is not skipped");
+    return *host;
+  }
+
+ private:
+  static HostId draw(const HostSet& hosts, RandomStream& random) {
+    const HostList eligible = hosts.eligible();
+    if (hosts.is_unweighted()) return eligible[random.below(eligible.size())];
+    std::int64_t total = 0;
+    for (const HostId host : eligible) total += hosts.weight(host);
+    auto point = static_cast<std::int64_t>(random.below(static_cast<std::uint64_t>(total)));
+    std::size_t place = 0;
+    while ((point -= hosts.weight(eligible[place])) >= 0) ++place;
+    return eligible[place];
+  }
+
+  bool compares_two_;
+  WeightedRoundRobin rotation_;
+};
+
 // The host that was added when as many were there as the caller has before it.
 class OwnBalancer final : public Balancer {
  public:
@@ -162,6 +207,11 @@ const Forms balance_forms{
          "that called it (nginx: ip_hash)",
          {}},
         {"random", "Pick a host uniformly at random", {}},
+        {"weighted-random",
+         "Pick a host at random, in proportion to its weight (nginx: random)",
+         {{"choices", ParameterType::integer, "1", "1..2",
+           "With 2, draw two different hosts, and pick the second unless it has more requests in flight for its "
+           "weight (nginx: random two)"}}},
         {"least-request",
          "Sample a few hosts at random and pick the one with the fewest requests in flight; as in Envoy, those that "
          "wait for a connection do not count. If the hosts have unequal "
@@ -215,6 +265,7 @@ std::unique_ptr<Balancer> make_balancer(const FormValue& balance, std::size_t po
   if (balance.name == "least-connections") return std::make_unique<HaproxyLeastConnections>();
   if (balance.name == "client-hash") return std::make_unique<ClientHash>();
   if (balance.name == "random") return std::make_unique<RandomBalancer>();
+  if (balance.name == "weighted-random") return std::make_unique<WeightedRandom>(given.integer("choices") == 2);
   if (balance.name == "least-request")
     return std::make_unique<LeastRequest>(given.integer("choices"), given.number("bias"));
   if (balance.name == "ring-random") return std::make_unique<RingRandom>();

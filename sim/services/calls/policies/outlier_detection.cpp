@@ -19,6 +19,17 @@ constexpr Parameter kOutlierRows[] = {
     {"outlier_detection.consecutive", ParameterType::integer, "5", "0..1000000",
      "Number of consecutive failed requests after which a host is ejected from load balancing; 0 disables this rule "
      "(Envoy: consecutive_5xx)"},
+    {"outlier_detection.consecutive_gateway", ParameterType::integer, "0", "0..1000000",
+     "Like `consecutive`, but a response with the status 500 ends the series; 0 disables this rule (Envoy: "
+     "consecutive_gateway_failure)"},
+    {"outlier_detection.local_origin", ParameterType::section, "none", "",
+     "Separate rules for timeouts and for refused or broken connections. The other rules then see only responses "
+     "(Envoy: split_external_local_origin_errors)"},
+    {"outlier_detection.local_origin.consecutive", ParameterType::integer, "5", "0..1000000",
+     "Number of such failures after which a host is ejected, unless an attempt gets a connection between them; 0 "
+     "disables this rule (Envoy: consecutive_local_origin_failure)"},
+    {"outlier_detection.local_origin.success_rate", ParameterType::boolean, "true", "",
+     "Eject a host from load balancing if it has far more such failures than the others, as success_rate does"},
     {"outlier_detection.interval", ParameterType::duration, "10s", "1ms..24h",
      "Interval between checks of the hosts' success rates. Each check also returns ejected hosts to load balancing if "
      "their ejection time is over"},
@@ -59,6 +70,14 @@ constexpr Parameter kOutlierRows[] = {
      "for its percentage of failed requests (Envoy: failure_percentage_request_volume)"},
 };
 
+// Counts a result, and returns whether it completes a series of `length` failures.
+bool completes_series(std::int64_t& failures_in_a_row, bool is_failure, std::int64_t length) {
+  failures_in_a_row = is_failure ? failures_in_a_row + 1 : 0;
+  if (!is_failure || failures_in_a_row != length) return false;
+  failures_in_a_row = 0;
+  return true;
+}
+
 double success_rate(std::int64_t requests, std::int64_t failures) {
   return 100.0 * static_cast<double>(requests - failures) / static_cast<double>(requests);
 }
@@ -70,6 +89,8 @@ constinit const PolicyRows outlier_detection_rows = kOutlierRows;
 std::string contradiction_of_outlier_detection(const ParameterValues& policies) {
   if (!policies.has("outlier_detection")) return {};
   const bool looks_at_nothing = policies.integer("outlier_detection.consecutive") == 0 &&
+                                policies.integer("outlier_detection.consecutive_gateway") == 0 &&
+                                !policies.has("outlier_detection.local_origin") &&
                                 !policies.boolean("outlier_detection.success_rate") &&
                                 !policies.boolean("outlier_detection.failure_percentage");
   if (looks_at_nothing)
@@ -83,6 +104,10 @@ std::string contradiction_of_outlier_detection(const ParameterValues& policies) 
 
 OutlierSettings::OutlierSettings(const ParameterValues& policies)
     : consecutive(policies.integer("outlier_detection.consecutive")),
+      consecutive_gateway(policies.integer("outlier_detection.consecutive_gateway")),
+      splits_local(policies.has("outlier_detection.local_origin")),
+      consecutive_local(policies.integer("outlier_detection.local_origin.consecutive")),
+      by_local_success_rate(policies.boolean("outlier_detection.local_origin.success_rate")),
       interval(policies.duration("outlier_detection.interval")),
       ejection_base(policies.duration_range("outlier_detection.ejection").low),
       ejection_max(policies.duration_range("outlier_detection.ejection").high),
@@ -97,18 +122,27 @@ OutlierSettings::OutlierSettings(const ParameterValues& policies)
       failure_percentage_hosts(policies.integer("outlier_detection.failure_hosts")),
       failure_percentage_requests(policies.integer("outlier_detection.failure_requests")) {}
 
-std::optional<OutlierChange> OutlierDetector::on_result(HostSet& hosts, HostId host, bool is_failure, Instant now) {
+std::optional<OutlierChange> OutlierDetector::on_result(HostSet& hosts, HostId host, bool is_failure, Instant now,
+                                                        FailureOrigin origin) {
   if (!hosts.is_member(host)) return {};
   Watched& known = watched_[host];
-  ++known.requests;
-  if (!is_failure) {
-    known.failures_in_a_row = 0;
-    return {};
-  }
-  ++known.failures;
-  if (++known.failures_in_a_row != settings_.consecutive) return {};
-  known.failures_in_a_row = 0;
-  return eject(hosts, host, OutlierReason::consecutive, now);
+  const bool is_local = is_failure && origin == FailureOrigin::local && settings_.splits_local;
+  Tally& tally = is_local ? known.local : known.responses;
+  ++tally.requests;
+  if (is_failure) ++tally.failures;
+  const bool is_gateway_series =
+      !is_local && completes_series(known.gateway_failures_in_a_row, is_failure && origin != FailureOrigin::server,
+                                    settings_.consecutive_gateway);
+  const bool is_series = completes_series(tally.failures_in_a_row, is_failure,
+                                          is_local ? settings_.consecutive_local : settings_.consecutive);
+  return is_series || is_gateway_series ? eject(hosts, host, OutlierReason::consecutive, now) : std::nullopt;
+}
+
+void OutlierDetector::on_connected(const HostSet& hosts, HostId host) {
+  if (!settings_.splits_local || !hosts.is_member(host)) return;
+  Tally& tally = watched_[host].local;
+  ++tally.requests;
+  tally.failures_in_a_row = 0;
 }
 
 std::vector<OutlierChange> OutlierDetector::on_interval(HostSet& hosts, Instant now) {
@@ -117,20 +151,22 @@ std::vector<OutlierChange> OutlierDetector::on_interval(HostSet& hosts, Instant 
     if (hosts.is_ejected(host) && now - known.ejected_at >= ejection_time(known))
       changes.push_back(take_back(hosts, host, OutlierReason::time_served));
   // Both rules count their hosts before either ejects one (processSuccessRateEjections).
-  std::vector<HostId> candidates = judged(hosts, settings_.failure_percentage_requests);
+  std::vector<HostId> candidates = judged(hosts, &Watched::responses, settings_.failure_percentage_requests);
   if (!settings_.by_failure_percentage || std::ssize(candidates) < settings_.failure_percentage_hosts)
     candidates.clear();
-  if (settings_.by_success_rate) judge_success_rates(hosts, now, changes);
+  if (settings_.by_success_rate) judge_success_rates(hosts, &Watched::responses, now, changes);
   for (const HostId host : candidates) {
-    const Watched& known = watched_.at(host);
+    const Tally& known = watched_.at(host).responses;
     if (known.failures * kWhole < known.requests * billionths(settings_.failure_percentage)) continue;
     if (const auto change = eject(hosts, host, OutlierReason::failure_percentage, now)) changes.push_back(*change);
   }
+  if (settings_.splits_local && settings_.by_local_success_rate)
+    judge_success_rates(hosts, &Watched::local, now, changes);
   // The multiplier falls last, so it grows for a host that each verdict ejects again (onIntervalTimer).
   for (auto& [host, known] : watched_) {
     if (!hosts.is_ejected(host) && !known.has_returned && known.times > 0) --known.times;
     known.has_returned = false;
-    known.requests = known.failures = 0;
+    for (Tally* tally : {&known.responses, &known.local}) tally->requests = tally->failures = 0;
   }
   return changes;
 }
@@ -167,23 +203,30 @@ std::optional<OutlierChange> OutlierDetector::eject(HostSet& hosts, HostId host,
 
 OutlierChange OutlierDetector::take_back(HostSet& hosts, HostId host, OutlierReason reason) {
   // What it did before must not eject it again after a few more failures.
-  watched_[host].failures_in_a_row = 0;
-  watched_[host].has_returned = true;
+  Watched& known = watched_[host];
+  known.responses.failures_in_a_row = known.local.failures_in_a_row = known.gateway_failures_in_a_row = 0;
+  known.has_returned = true;
   hosts.restore(host);
   return {host, false, reason};
 }
 
-std::vector<HostId> OutlierDetector::judged(const HostSet& hosts, std::int64_t requests_min) const {
+std::vector<HostId> OutlierDetector::judged(const HostSet& hosts, Tally Watched::* tally,
+                                            std::int64_t requests_min) const {
   std::vector<HostId> enough;
   for (const auto& [host, known] : watched_)
-    if (hosts.is_member(host) && !hosts.is_ejected(host) && known.requests >= requests_min) enough.push_back(host);
+    if (hosts.is_member(host) && !hosts.is_ejected(host) && (known.*tally).requests >= requests_min)
+      enough.push_back(host);
   return enough;
 }
 
-void OutlierDetector::judge_success_rates(HostSet& hosts, Instant now, std::vector<OutlierChange>& changes) {
-  const std::vector<HostId> enough = judged(hosts, settings_.success_rate_requests);
+void OutlierDetector::judge_success_rates(HostSet& hosts, Tally Watched::* tally, Instant now,
+                                          std::vector<OutlierChange>& changes) {
+  const std::vector<HostId> enough = judged(hosts, tally, settings_.success_rate_requests);
   if (enough.empty() || static_cast<std::int64_t>(enough.size()) < settings_.success_rate_hosts) return;
-  const auto rate = [&](HostId host) { return success_rate(watched_.at(host).requests, watched_.at(host).failures); };
+  const auto rate = [&](HostId host) {
+    const Tally& known = watched_.at(host).*tally;
+    return success_rate(known.requests, known.failures);
+  };
   const auto count = static_cast<double>(enough.size());
   double mean = 0, variance = 0;
   for (const HostId host : enough) mean += rate(host);

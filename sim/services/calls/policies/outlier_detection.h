@@ -25,6 +25,10 @@ std::string contradiction_of_outlier_detection(const ParameterValues& policies);
 
 struct OutlierSettings {
   std::int64_t consecutive = 5;  // failures in a row; 0: they do not count
+  std::int64_t consecutive_gateway = 0;
+  bool splits_local = false;  // attempts without a response count only for the next two rules
+  std::int64_t consecutive_local = 5;
+  bool by_local_success_rate = true;
   Duration interval = Duration::seconds(10);
   Duration ejection_base = Duration::seconds(30);
   Duration ejection_max = Duration::seconds(300);
@@ -53,6 +57,12 @@ enum class OutlierReason : std::uint8_t {
   on_trial
 };
 
+enum class FailureOrigin : std::uint8_t {
+  server,   // 500
+  gateway,  // 502, 503 or 504
+  local     // no response
+};
+
 struct OutlierChange {
   HostId host;
   bool is_ejected;  // or it is back
@@ -66,7 +76,10 @@ class OutlierDetector {
   explicit OutlierDetector(const OutlierSettings& settings) : settings_(settings) {}
 
   // An answer of a host. Failures are errors of the host or no answer at all, in Envoy's words 5xx.
-  std::optional<OutlierChange> on_result(HostSet& hosts, HostId host, bool is_failure, Instant now);
+  std::optional<OutlierChange> on_result(HostSet& hosts, HostId host, bool is_failure, Instant now,
+                                         FailureOrigin origin = FailureOrigin::server);
+  // An attempt has got its connection. If local failures are split off, that is their success (onPoolReady).
+  void on_connected(const HostSet& hosts, HostId host);
   // Every settings().interval: takes back those whose time is over, then judges the interval's requests.
   std::vector<OutlierChange> on_interval(HostSet& hosts, Instant now);
   // A check asked the host and it answered well: if it is ejected, it is taken back.
@@ -79,18 +92,22 @@ class OutlierDetector {
   std::int64_t ejections_max(std::int64_t hosts) const;
 
  private:
-  struct Watched {
+  struct Tally {
+    std::int64_t requests = 0, failures = 0;  // of the interval
     std::int64_t failures_in_a_row = 0;
+  };
+  struct Watched {
+    Tally responses, local;
+    std::int64_t gateway_failures_in_a_row = 0;
     std::int64_t times = 0;  // ejections in a row
     Instant ejected_at;
-    bool has_returned = false;                // in this interval
-    std::int64_t requests = 0, failures = 0;  // of the interval
+    bool has_returned = false;  // in this interval
   };
   Duration ejection_time(const Watched& host) const;
   std::optional<OutlierChange> eject(HostSet& hosts, HostId host, OutlierReason reason, Instant now);
   OutlierChange take_back(HostSet& hosts, HostId host, OutlierReason reason);
-  std::vector<HostId> judged(const HostSet& hosts, std::int64_t requests_min) const;
-  void judge_success_rates(HostSet& hosts, Instant now, std::vector<OutlierChange>& changes);
+  std::vector<HostId> judged(const HostSet& hosts, Tally Watched::* tally, std::int64_t requests_min) const;
+  void judge_success_rates(HostSet& hosts, Tally Watched::* tally, Instant now, std::vector<OutlierChange>& changes);
 
   OutlierSettings settings_;
   boost::container::flat_map<HostId, Watched> watched_;  // hosts that have answered or were ejected

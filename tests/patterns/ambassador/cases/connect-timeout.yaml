@@ -3,7 +3,8 @@ title: A silent machine costs the connect timeout, and the only backend is await
 run_for: 20s
 system:
   app: { kind: client, arrivals: constant rate=10/s, calls: { proxy: { timeout: 10s } } }
-  proxy: { kind: ambassador, like: haproxy, timeout server: 100, timeout connect: 700, option redispatch: true, calls: { backend: {} } }
+  proxy: { kind: ambassador, like: haproxy, timeout server: 100, timeout connect: 700, option redispatch: true,
+           option http-server-close: true, calls: { backend: {} } }
   backend: { kind: service, count: 2, service_time: 1ms }
 faults:
   - { during: 2050ms..8s, crash: backend-1 }

@@ -11,6 +11,8 @@ system:
     proxy_read_timeout: 30s
     proxy_next_upstream: error timeout http_502 http_503
     proxy_next_upstream_tries: 2
+    proxy_http_version: 1.1
+    proxy_set_header: { Connection: "" }
     max_fails: 3
     fail_timeout: 30s
     calls: { backend: { idempotent: false, idempotent_reads: true } }
