@@ -64,18 +64,12 @@ ProductSetting not_modelled(std::string_view names, std::string_view reason, std
           .neutral = neutral};
 }
 
-ProductSetting without_effect(std::string_view name, std::string_view reason) { return not_modelled(name, reason); }
-
 Objection error_if(bool applies, std::string_view settings, std::string message) {
   return {settings, applies ? std::move(message) : ""};
 }
 
 Objection not_modelled_if(bool applies, std::string_view settings, std::string reason, std::string_view nearest) {
   return {settings, applies ? std::move(reason) : "", true, nearest};
-}
-
-Objection warning_if(bool applies, std::string_view settings, std::string message) {
-  return error_if(applies, settings, std::move(message));
 }
 
 namespace {

@@ -25,14 +25,12 @@ ProductSetting harmless(std::string_view names);
 // `|`. Each is a word, a list with commas, or a number, time or size, or a range of those such as "1h..".
 ProductSetting not_modelled(std::string_view names, std::string_view reason, std::string_view nearest = {},
                             std::string_view neutral = {});
-ProductSetting without_effect(std::string_view name, std::string_view reason);
 
 // No objection unless `applies`.
 Objection error_if(bool applies, std::string_view settings, std::string message);
 // For a value of a modelled row that the model lacks. If `left_out` lists the setting, the formulas still get the
 // value.
 Objection not_modelled_if(bool applies, std::string_view settings, std::string reason, std::string_view nearest = {});
-Objection warning_if(bool applies, std::string_view settings, std::string message);
 
 Preset etcd_version(std::string_view name, std::string_view help, std::string_view pre_vote);
 Preset zookeeper_server();
