@@ -200,9 +200,9 @@ TEST_CASE("a product's common names set their counterparts, in the product's uni
   for (const auto& [settings, path, text] : std::vector<std::array<std::string, 3>>{
            {"like: nginx, hash: $request_uri consistent", "balance", "ring-hash"},
            {"like: nginx, hash: $remote_addr", "balance", "client-hash"},
-           {"like: nginx, random: true", "balance", "random"},
-           {"like: nginx, random: two least_conn", "balance", "least-request choices=2"},
-           {"like: nginx, random: true, weight: [3, 1]", "balance", "weighted-round-robin"},
+           {"like: nginx, random: true", "balance", "weighted-random"},
+           {"like: nginx, random: two least_conn", "balance", "weighted-random choices=2"},
+           {"like: nginx, random: true, weight: [3, 1]", "balance", "weighted-random"},
            {"like: haproxy, balance: source", "balance", "client-hash"},
            {"like: envoy, base_ejection_time: 10s", "outlier_detection.ejection", "10s..300s"},
            {"like: envoy, base_ejection_time: 400s", "outlier_detection.ejection", "400s..400s"},

@@ -312,10 +312,15 @@ void add_parameter(Json& object, std::string_view path, const Parameter& paramet
 
 void add_parameters(Json& object, const Parameters& parameters) {
   for (const Parameter& parameter : parameters.own()) add_parameter(object, parameter.path, parameter);
-  // A section may be `none` once all that is below it is in.
-  for (const Parameter& parameter : parameters.own()) {
+  // A section may be `none` once all that is below it is in. An inner section is declared after the one around it.
+  const std::vector<Parameter> rows(parameters.own().begin(), parameters.own().end());
+  for (auto row = rows.rbegin(); row != rows.rend(); ++row) {
+    const Parameter& parameter = *row;
     if (parameter.type != ParameterType::section) continue;
-    Json& section = object["properties"][std::string(parameter.path)];
+    Json* inner = &object;
+    for (const std::string_view key : parts_between(parameter.path, "."))
+      inner = &(*inner)["properties"][std::string(key)];
+    Json& section = *inner;
     section.erase("default");
     section.erase("description");
     section = described(or_absent(std::move(section)), parameter);
