@@ -99,7 +99,7 @@ class Deployments(ProgramTest):
         self.assertNotIn("starting", finding["why"])
 
     def test_a_clean_scale_down_is_no_harm(self) -> None:
-        shrinks = WEB + "autoscale={ max: 6, period: 1s, scale_down: { stabilization: 2s } }"
+        shrinks = WEB + "autoscale={ max: 6, period: 1s, metric_age: 0s, scale_down: { stabilization: 2s } }"
         findings = self.findings(self.changed("system.web.count=6", shrinks))
         self.assertEqual([one for one in findings if one["kind"] != "mechanism"], [])
 
