@@ -75,6 +75,8 @@ class RandomSystems(unittest.TestCase):
                     continue  # a plain run omits these figures below their thresholds
                 own = next(one for one in parts(finding, run) if one["part"] == finding["part"])
                 own = {**own, "others": [one for one in parts(finding, run) if one is not own]}
+                # Two outages can lie in one period, and a cause is measured against their sum.
+                own["in_period"] = max(own["amount"], amount(own, run))
                 yield from ((seed, configuration.scenario, own, line) for line in finding["lines"])
 
     @suite.slow
@@ -88,7 +90,7 @@ class RandomSystems(unittest.TestCase):
             with self.subTest(seed=seed, cause=line["text"]):
                 rest = amount(finding, ask("run", scenario_text(without(scenario, line["faults"])), seed))
                 self.assertEqual(rest, line["amount"])
-                self.assertLess(rest, finding["amount"])
+                self.assertLess(rest, finding["in_period"])
                 is_partial = line["text"].startswith(("mainly", "partly"))
                 is_joint = "together with the other" in line["text"] or "made it worse" in line["text"]
                 self.assertTrue(is_partial or is_joint if rest > 0 else not is_partial)
