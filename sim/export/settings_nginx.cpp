@@ -144,12 +144,13 @@ std::vector<MissingSetting> unexported(const ParameterValues& values) {
                                       {"slow_start", "only NGINX Plus has a slow start"}};
   constexpr std::string_view kExported[] = {"timeout",   "connect_timeout", "retry",   "max_fails", "fail_timeout",
                                             "like",      "balance",         "weights", "backups",   "host_limit",
-                                            "processes", "shared_state", "pool_size"};
+                                            "processes", "shared_state"};
   for (const Parameter& row : values.declared())
     if (row.path.starts_with("idempotent"))
       missing.push_back({row.path, "nginx treats requests with the methods POST, LOCK and PATCH as not idempotent"});
     else if (row.path == "connection_pool" || row.path == "connection_pool.max_idle" ||
-             row.path == "connection_pool.idle_timeout" || row.path == "connection_pool.max_requests_per_connection")
+             row.path == "connection_pool.idle_timeout" || row.path == "connection_pool.max_requests_per_connection" ||
+             (row.path == "pool_size" && values.has("pool_size") && values.integer("pool_size") == 0))
       continue;
     else if (std::ranges::count(kExported, row.path.substr(0, row.path.find('.'))) == 0 && row.path != "slow_start")
       missing.push_back({row.path, "this file covers only timeouts, retries, balancing, splitting and mirroring"});

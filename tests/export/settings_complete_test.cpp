@@ -27,6 +27,8 @@ const std::map<std::string, PathsAndTexts, std::less<>> kContext{
     {"hedge.delay", {{"retry", "{}"}, {"hedge.on_timeout", "true"}}},
     {"hedge.max", {{"retry", "{}"}, {"hedge.on_timeout", "true"}}},
     {"hedge.extra", {{"retry", "{}"}, {"hedge.on_timeout", "true"}}},
+    {"outlier_detection.local_origin.consecutive", {{"outlier_detection.local_origin", "{}"}}},
+    {"outlier_detection.local_origin.success_rate", {{"outlier_detection.local_origin", "{}"}}},
     {"weights", {{"balance", "weighted-round-robin"}}},
 };
 
@@ -48,7 +50,7 @@ std::vector<std::string> other_values(const Parameter& row) {
   switch (row.type) {
     case ParameterType::section: return {"{}"};
     case ParameterType::boolean: return {row.default_text == "true" ? "false" : "true"};
-    case ParameterType::integer: return {row.path.starts_with("status.") ? "502" : "7"};
+    case ParameterType::integer: return {row.path.starts_with("status.") ? "502" : row.range == "1..2" ? "2" : "7"};
     case ParameterType::number: return {"1.7"};
     case ParameterType::percent: return {"37%"};
     case ParameterType::rate: return {"37/s"};
