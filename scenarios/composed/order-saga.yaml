@@ -29,8 +29,8 @@ system:
     keys: increasing
     arrivals: poisson rate=10/s
     calls: { orders: { timeout: 1s } }
-  orders: { kind: database, data: orders }
-  accounts: { kind: database, data: accounts }
+  orders: { kind: database, data: orders, deduplicate: true }
+  accounts: { kind: database, data: accounts, deduplicate: true }
   relay: { kind: relay, follows: orders, publishes_to: order-events }
   order-events: { kind: topic }
   orchestrator:
@@ -50,6 +50,7 @@ system:
   warehouse:
     kind: service
     data: key-value
+    deduplicate: true
     workers: 32
     handles:
       put: { service_time: 50ms }

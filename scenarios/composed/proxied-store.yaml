@@ -42,6 +42,7 @@ system:
   store:
     kind: raft
     count: 5
+    deduplicate: true
 
 faults:
   - { id: leader-dies, at: 2s, crash: leader of store, for: 3s }

@@ -33,8 +33,8 @@ system:
     calls:
       even: { deadline: 1400ms, timeout: 200ms, balance: leader, retry: { max_attempts: 10, backoff: 10ms..80ms, jitter: full } }
       odd: { deadline: 1400ms, timeout: 200ms, balance: leader, retry: { max_attempts: 10, backoff: 10ms..80ms, jitter: full } }
-  even: { kind: raft, count: 3 }
-  odd: { kind: raft, count: 3 }
+  even: { kind: raft, count: 3, deduplicate: true }
+  odd: { kind: raft, count: 3, deduplicate: true }
 
 faults:
   - { id: leader-dies, at: 2s, crash: leader of even, for: 3s }

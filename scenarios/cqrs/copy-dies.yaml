@@ -30,7 +30,7 @@ system:
     mix: { get: 100% }
     calls:
       copy: { timeout: 500ms, retry: { max_attempts: 3, backoff: 20ms..200ms } }
-  stock: { kind: service, data: key-value, workers: 4, service_time: 1ms, disk: { sync: uniform 1ms..3ms } }
+  stock: { kind: service, data: key-value, workers: 4, service_time: 1ms, disk: { sync: uniform 1ms..3ms }, deduplicate: true }
   copy: { kind: read-model, follows: stock, workers: 4, service_time: 500us }
 
 faults:

@@ -27,6 +27,7 @@ system:
   db:
     kind: database
     count: 4
+    deduplicate: true
     on: [us-east, us-west]
     heartbeat: 200ms
     failover: { arbiter: store, store: arbiter, after: 3s, fencing: false }

@@ -22,7 +22,7 @@ system:
     keys: uniform items=20
     mix: { put: 100% }
     calls: { orders: { timeout: 300ms, balance: leader, retry: { max_attempts: 4, backoff: 50ms..200ms } } }
-  orders: { kind: database, count: 3, failover: { after: 2s } }
+  orders: { kind: database, count: 3, failover: { after: 2s }, deduplicate: true }
 
 faults:
   - { id: cut, at: 3s, partition: orders-1 <-> orders-2 and orders-3, for: 1500ms }

@@ -24,7 +24,7 @@ system:
     mix: { add: 100% }
     calls:
       orders: { timeout: 300ms, retry: { max_attempts: 5, backoff: 50ms..500ms } }
-  orders: { kind: service, data: key-value, workers: 8, service_time: 1ms, feed: { delay: 20ms } }
+  orders: { kind: service, data: key-value, workers: 8, service_time: 1ms, feed: { delay: 20ms }, deduplicate: true }
   page: { kind: read-model, follows: orders }
 
 faults:

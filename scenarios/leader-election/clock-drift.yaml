@@ -21,6 +21,7 @@ system:
   server:
     kind: raft
     count: 5
+    deduplicate: true
     election_timeout: 150ms..165ms     # narrow, so that the followers time out close to the lease's expiry
     heartbeat: 10ms
     disk: { sync: uniform 20us..50us }

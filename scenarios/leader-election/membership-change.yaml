@@ -19,6 +19,7 @@ system:
   server:
     kind: raft
     count: 5
+    deduplicate: true
     initial_members: 3
     election_timeout: 150ms..300ms
     heartbeat: 50ms

@@ -18,6 +18,7 @@ system:
   server:
     kind: raft
     count: 5
+    deduplicate: true
     election_timeout: 150ms..300ms
     heartbeat: 50ms
     disk: { sync: uniform 1ms..3ms }

@@ -23,6 +23,7 @@ system:
   server:
     kind: raft
     count: 5
+    deduplicate: true
     on: [centre, centre, centre, centre, branch]
     election_timeout: 150ms..300ms
     heartbeat: 50ms

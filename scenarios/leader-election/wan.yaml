@@ -19,6 +19,7 @@ system:
   server:
     kind: raft
     count: 5
+    deduplicate: true
     election_timeout: 500ms..1s        # several round trips
     heartbeat: 150ms
     disk: { sync: uniform 1ms..3ms }

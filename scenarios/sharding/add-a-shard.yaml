@@ -34,6 +34,7 @@ system:
   shard:
     kind: shard
     count: 11
+    deduplicate: true
     directory: directory
     service_time: 200us
     copy: { speed: 400Mbit/s }

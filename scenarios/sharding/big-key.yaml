@@ -34,6 +34,7 @@ system:
   shard:
     kind: shard
     count: 8
+    deduplicate: true
     replication_factor: 2
     hand_over: redis
     node_timeout: 15s

@@ -40,6 +40,7 @@ system:
   shard:
     kind: shard
     count: 4
+    deduplicate: true
     directory: directory
     service_time: 200us
     delete_after: 4s

@@ -31,6 +31,7 @@ system:
   shard:
     kind: shard
     count: 4
+    deduplicate: true
     directory: directory
     workers: 2
     copy: { batch: 4MiB, speed: 8MiB/s }

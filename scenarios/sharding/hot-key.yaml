@@ -32,6 +32,7 @@ system:
   shard:
     kind: shard
     count: 8
+    deduplicate: true
     directory: directory
     service_time: 1800us
     copy: { speed: 1Gbit/s }

@@ -29,6 +29,7 @@ system:
   shard:
     kind: shard
     count: 3
+    deduplicate: true
     directory: directory
   directory:
     kind: shard-directory

@@ -33,6 +33,7 @@ system:
   shard:
     kind: shard
     count: 4
+    deduplicate: true
     directory: directory
     service_time: 200us
     copy: { speed: 1Gbit/s }

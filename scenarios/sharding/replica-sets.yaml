@@ -32,6 +32,7 @@ system:
   shard:
     kind: replica-shard
     count: 12
+    deduplicate: true
     replication_factor: 3
     directory: directory
   directory:

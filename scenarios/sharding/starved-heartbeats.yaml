@@ -33,6 +33,7 @@ system:
   shard:
     kind: replica-shard
     count: 6
+    deduplicate: true
     replication_factor: 3
     directory: directory
     election_timeout: 150ms..300ms

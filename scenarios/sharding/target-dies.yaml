@@ -32,6 +32,7 @@ system:
   shard:
     kind: shard
     count: 5
+    deduplicate: true
     directory: directory
     service_time: 200us
     copy: { speed: 1Gbit/s }

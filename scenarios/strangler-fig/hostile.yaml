@@ -54,12 +54,12 @@ system:
       account: { timeout: 500ms }
       checkout: { timeout: 500ms }
   # Without a limit on its queue, retries can keep the shop overloaded after the faults have ended.
-  shop: { kind: service, data: key-value, workers: 32, service_time: exponential mean=12ms, queue: { limit: 500 } }
-  catalogue: { kind: service, data: key-value, workers: 8, service_time: exponential mean=6ms }
-  search: { kind: service, data: key-value, workers: 8, service_time: exponential mean=8ms }
-  cart: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms }
-  account: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms }
-  checkout: { kind: service, data: key-value, workers: 8, service_time: exponential mean=9ms }
+  shop: { kind: service, data: key-value, workers: 32, service_time: exponential mean=12ms, queue: { limit: 500 }, deduplicate: true }
+  catalogue: { kind: service, data: key-value, workers: 8, service_time: exponential mean=6ms, deduplicate: true }
+  search: { kind: service, data: key-value, workers: 8, service_time: exponential mean=8ms, deduplicate: true }
+  cart: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms, deduplicate: true }
+  account: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms, deduplicate: true }
+  checkout: { kind: service, data: key-value, workers: 8, service_time: exponential mean=9ms, deduplicate: true }
 
 nemesis: { profile: hostile, during: 5s..90s, of: 'facade and migration and capture and shop and catalogue and search and cart and account and checkout' }
 

@@ -28,8 +28,8 @@ system:
   facade: { kind: facade, count: 2, captures: capture, calls: { shop: { timeout: 300ms }, cart: { timeout: 300ms } } }
   migration: { kind: migration, plan: '10%, 50%, primary', guards: { good: 5, requests: 20 }, cutover_timeout: 2s }
   capture: { kind: change-capture, lag: 700ms, calls: { shop: { timeout: 500ms }, cart: { timeout: 500ms } } }
-  shop: { kind: service, data: key-value, workers: 16, service_time: exponential mean=5ms }
-  cart: { kind: service, data: key-value, workers: 16, service_time: exponential mean=3ms }
+  shop: { kind: service, data: key-value, workers: 16, service_time: exponential mean=5ms, deduplicate: true }
+  cart: { kind: service, data: key-value, workers: 16, service_time: exponential mean=3ms, deduplicate: true }
 
 faults:
   - { id: cut-off, during: 5s..30s, partition: facade-2 <-> migration }

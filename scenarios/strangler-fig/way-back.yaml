@@ -27,8 +27,8 @@ system:
   facade: { kind: facade, count: 2, captures: capture, calls: { shop: { timeout: 500ms }, cart: { timeout: 500ms } } }
   migration: { kind: migration, plan: '10%, 50%', guards: { good: 2, requests: 40, errors: 5% }, cutover_timeout: 3s }
   capture: { kind: change-capture, lag: 20ms, calls: { shop: { timeout: 500ms }, cart: { timeout: 500ms } } }
-  shop: { kind: service, data: key-value, workers: 16, service_time: exponential mean=8ms }
-  cart: { kind: service, data: key-value, workers: 16, service_time: exponential mean=4ms }
+  shop: { kind: service, data: key-value, workers: 16, service_time: exponential mean=8ms, deduplicate: true }
+  cart: { kind: service, data: key-value, workers: 16, service_time: exponential mean=4ms, deduplicate: true }
 
 faults:
   - { id: breaks, during: 30s..60s, outage: cart, rate: 30% }

@@ -72,6 +72,7 @@ system:
   server:
     kind: raft
     count: 5
+    deduplicate: true
     election_timeout: 150ms..300ms
   user:
     kind: kv-client

@@ -87,12 +87,25 @@ bool has_own_effect(const GroupSpec* consumer) {
          consumer->linked(LinkType::publishes) == nullptr;
 }
 
+// A put or delete that directly follows its own earlier attempt changes nothing.
+bool has_harmful_duplicates(const DataAccount& account, const GroupSpec* group) {
+  const bool has_side_effects = group != nullptr && group->values.has("effects") && group->values.boolean("effects");
+  return account.role == "store" && !has_side_effects ? account.count(Anomaly::repeated) > 0 : account.duplicated > 0;
+}
+
 Incident duplicates_of(const DataAccount& account, const SystemGraph& system) {
   Incident incident =
       damage_incident(Harm::repeated_data, account, "data_duplicated", account.repeated.value_or(DataIncident()));
   if (account.first_duplicate != RecordId{}) {
     incident.finding.episodes = {{account.duplicates_begin, account.duplicates_end, account.duplicated}};
     incident.finding.record = account.first_duplicate;
+  }
+  if (const GroupSpec* store = system.find(account.group); account.role == "store" &&
+                                                           store->values.has("deduplicate") &&
+                                                           !store->values.boolean("deduplicate") && !account.repeated) {
+    incident.finding.blamed = account.group;
+    incident.finding.setting = "deduplicate: false";
+    incident.finding.risk = "applies every attempt of a write";
   }
   if (account.role == "service") incident.finding.series = "double_effects";
   incident.is_by_product = account.role == "consumer" && !has_own_effect(system.find(account.group));
@@ -117,7 +130,8 @@ std::vector<Incident> data_incidents(const DataReport& data, const SystemGraph& 
     if (account.broken_saga)
       incidents.push_back(damage_incident(Harm::wrong_data, account, "sagas_broken", *account.broken_saga));
     if (!account.differences.empty()) incidents.push_back(differences_of(account, has_loss));
-    if (account.duplicated > 0) incidents.push_back(duplicates_of(account, system));
+    if (has_harmful_duplicates(account, system.find(account.group)))
+      incidents.push_back(duplicates_of(account, system));
     add_anomalies(account, incidents);
     if (ends_behind(account))
       incidents.emplace_back(damage_incident(Harm::backlog, account, "data_pending", {})).finding.is_ongoing = true;

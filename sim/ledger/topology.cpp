@@ -44,6 +44,7 @@ Topology::Topology(const SystemGraph& system)
     for (const Link& link : group.links)
       if (!link.topic.empty()) topic_names_[name_id(link.topic)] = link.topic;
   }
+  bool lacks_keys = false, sends_again = false;
   for (Account& account : accounts_) {
     const GroupSpec& group = *account.group;
     if (is_store(group)) account.readers = find_readers(group, {});
@@ -52,9 +53,12 @@ Topology::Topology(const SystemGraph& system)
     if (const GroupSpec* broker = group.linked(LinkType::dead_letters))
       accounts_[index_of(*broker)].gets_dead_letters = true;
     if (splits_traffic(group)) add_facade(account);
-    may_repeat_ = may_repeat_ || (group.values.has("deduplicate") && !group.values.boolean("deduplicate")) ||
-                  std::ranges::any_of(group.values.calls(),
-                                      [](const Call& call) { return !call.policies.boolean("idempotent"); });
+    if (is_store(group) && !(group.values.has("deduplicate") && group.values.boolean("deduplicate"))) lacks_keys = true;
+    for (const Call& call : group.values.calls()) {
+      lacks_keys = lacks_keys || !call.policies.boolean("idempotent");
+      sends_again = sends_again || call.policies.has("retry") || account.source != nullptr;
+    }
+    may_repeat_ = lacks_keys && sends_again;
     has_hops_ = has_hops_ || !group.handlers.empty() || is_view(*group.kind) ||
                 (account.source != nullptr && !group.values.calls().empty());
     for (const steps::Handler& handler : group.handlers)

@@ -13,7 +13,7 @@ namespace orrery::ledger {
 
 namespace {
 
-// A store that deduplicates can be given a repetition only by a retry, which follows soon.
+// The larger window is for systems in which a retry or a redelivery can reach a store without idempotency keys.
 constexpr std::size_t kEffectsOfRetries = 4096, kEffectsOfReplays = 262'144;
 
 Change::Form form_of(Name event, bool is_in_view) {
@@ -31,6 +31,17 @@ bool is_final(const Topology& topology, const Flow& flow, const Flow::Refusal& r
   });
 }
 
+// Equal for all attempts of a write.
+std::int64_t identity_of(Flows::Position at, const Origin& origin) {
+  return at.flow != nullptr ? at->identity : idempotency_key(origin);
+}
+
+// How often the write reaches the store if nothing is repeated.
+std::int64_t writes_meant(const Topology& topology, Flows::Position at, const Origin& origin, NodeId store) {
+  return at.flow != nullptr ? at->times * topology.writes_between(at->target, store)
+                            : topology.writes_between(origin.client, store);
+}
+
 // Nothing unless exactly one store is behind the server.
 std::optional<std::uint32_t> account_behind(const Topology& topology, NodeId server) {
   const std::vector<const GroupSpec*> behind = stores_behind(*topology.of(server).group);
@@ -41,7 +52,10 @@ std::optional<std::uint32_t> account_behind(const Topology& topology, NodeId ser
 }  // namespace
 
 Tracer::Tracer(Book& book, const World& world)
-    : book_(book), world_(world), effects_(book.topology.may_repeat() ? kEffectsOfReplays : kEffectsOfRetries) {}
+    : book_(book),
+      world_(world),
+      effects_(book.topology.may_repeat() ? kEffectsOfReplays : kEffectsOfRetries),
+      last_stamped_(kEffectsOfReplays) {}
 
 void Tracer::began(const Record& invoked) {
   // An unsettled flow goes to the back of the queue, so one attempt for each new flow would not keep up.
@@ -109,24 +123,23 @@ std::int64_t Tracer::applied(NodeId store, const StoredEvent& event, std::uint32
   if (!topology.has(event.origin.client) || (!place && topology[account].facade == nullptr)) return 1;
   const Flows::Position at = flows_.find(event.origin);
   std::int64_t times = 1;
+  bool follows_itself = false;
   if (place) {
-    const std::int64_t identity = at.flow != nullptr ? at->identity : idempotency_key(event.origin);
-    Places& places = effects_[Digest().add(identity).add(account).add(history).value()];
+    Places& places = effects_[Digest().add(identity_of(at, event.origin)).add(account).add(history).value()];
     if (const auto earlier = std::ranges::count_if(
             places, [&](KeyHistory::Place one) { return book_.keys.all[history].precedes(one, *place); }))
-      times += earlier / (at.flow != nullptr ? at->times * topology.writes_between(at->target, store)
-                                             : topology.writes_between(event.origin.client, store));
+      times += earlier / writes_meant(topology, at, event.origin, store);
+    follows_itself = !places.empty() && places.back().depth + 1 == place->depth &&
+                     book_.keys.all[history].precedes(places.back(), *place);
     places.push_back(*place);
   } else if (at.flow != nullptr && std::ranges::any_of(at.flow->changes, [&](const Change& known) {
                return known.account == account && known.lineage == event.lineage;
              })) {
     return 1;  // the sides of a facade have one history, which cannot tell a replay from a copy
   }
-  if (times > 1) {
-    book_.accounts[account].add_duplicate(act(store).time, act(store).id);
-    book_.add_anomaly(account, Anomaly::repeated, {.operation = event.origin.operation, .key = event.key}, act(store),
-                      *info_);
-  }
+  if (times > 1)
+    count_repetition(store, {.operation = event.origin.operation, .key = event.key},
+                     follows_itself && form_of(event.what, false) == Change::Form::overwrite);
   // A row that an operation creates has a history of its own.
   const KeyHistory* shared = at.flow != nullptr && at->write.key == event.key ? &book_.keys.all[history] : nullptr;
   if (place && times == 1)
@@ -136,9 +149,27 @@ std::int64_t Tracer::applied(NodeId store, const StoredEvent& event, std::uint32
   return times;
 }
 
+void Tracer::count_repetition(NodeId store, const Write& write, bool is_harmless) {
+  const std::uint32_t account = book_.topology.index_of(store);
+  book_.accounts[account].add_duplicate(world_.now(), world_.current_event());
+  if (!is_harmless) book_.add_anomaly(account, Anomaly::repeated, write, act(store), *info_);
+}
+
 void Tracer::stamped(NodeId store, const Origin& origin, const Operation& operation, bool is_confirmed) {
   if (!book_.topology.has(origin.client)) return;
-  if (is_confirmed) count_multiplied(store, flows_.find(origin), 0);
+  if (is_confirmed) {
+    const Topology& topology = book_.topology;
+    const Flows::Position at = flows_.find(origin);
+    const std::int64_t identity = identity_of(at, origin);
+    const std::int64_t row = Digest().add(topology.index_of(store)).add(operation.key).value();
+    const bool follows_itself = std::exchange(last_stamped_[row], identity) == identity;
+    Places& places = effects_[Digest().add(identity).add(row).value()];
+    places.emplace_back();
+    if (std::ssize(places) > writes_meant(topology, at, origin, store))
+      count_repetition(store, {.operation = origin.operation, .key = operation.key}, follows_itself);
+    else
+      count_multiplied(store, at, 0);
+  }
   const std::int64_t value = operation.what == store_operations::kDelete ? 0 : operation.value;
   add_change(store, {operation.what, operation.key, 0, value, origin}, {.is_certain = is_confirmed}, is_confirmed);
 }

@@ -53,6 +53,8 @@ class Tracer {
  private:
   using Places = boost::container::small_vector<KeyHistory::Place, 1>;
 
+  // A repetition that leaves the row as it was is counted, but is no anomaly.
+  void count_repetition(NodeId store, const Write& write, bool is_harmless);
   void add_change(NodeId node, const StoredEvent& event, Change change, bool is_effective);
   // Counts the effect if another subscription has had it too. Only effects with the same `scope` are compared.
   void count_multiplied(NodeId node, Flows::Position at, std::int64_t scope, const KeyHistory* history = nullptr,
@@ -66,6 +68,7 @@ class Tracer {
   Copies copies_{book_.topology};
   Mirrors mirrors_;
   Recent<Places> effects_;           // by identity, store and key
+  Recent<std::int64_t> last_stamped_;  // by leaderless store and key: the identity of the latest confirmed write
   std::set<std::uint32_t> reached_;  // services that have had a side effect
 };
 

@@ -224,9 +224,9 @@ class Node:
         The operation is that of `request`; `op`, `key`, `value` and `expected` replace its parts, or describe an
         operation without a request. `timeout` is in seconds and defaults to that of the call in the scenario.
 
-        A store applies all calls with one idempotency key once. The key is `id`, by default that of the request;
-        `part` derives another key from it. A changed operation gets a derived key, and a call with neither request
-        nor `id` a new one.
+        A store with `deduplicate: true` applies all calls with one idempotency key once. The key is `id`, by default
+        that of the request; `part` derives another key from it. A changed operation gets a derived key, and a call
+        with neither request nor `id` a new one.
         """
         if not isinstance(to, str) or to not in self._life.nodes:
             raise ValueError(self._life.unknown_node(to))

@@ -150,17 +150,26 @@ class DataJudge {
   // Checkers tell writes apart by idempotency key, which a retry can change, and see a loss only if it is read.
   void reconcile(const DataAccount& account, const Invariants& invariants) {
     const GroupSpec* group = system_.find(account.group);
-    const auto repeated = std::ranges::find(account.anomalies, Anomaly::repeated, &DataAnomaly::anomaly);
+    const auto harmful = std::ranges::find(account.anomalies, Anomaly::repeated, &DataAnomaly::anomaly);
+    const DataIncident harmless{.place = account.group,
+                                .count = account.duplicated,
+                                .time = account.duplicates_begin,
+                                .record = account.first_duplicate,
+                                .text = "a write was applied again, and left the same value"};
+    const DataIncident* repeated = harmful != account.anomalies.end()                  ? &*harmful
+                                   : account.role == "store" && account.duplicated > 0 ? &harmless
+                                                                                       : nullptr;
     for (InvariantFinding& finding : result_.invariants) {
       if (finding.state() != InvariantFinding::State::held) continue;
       if (finding.name == NothingLost({}).name() && !account.losses.empty())
         finding.unpromised = fmt::format("the scenario accepts a loss for {}: {}",
                                          account.loser(account.losses.front()), account.losses.front().text);
-      if (repeated == account.anomalies.end() || std::ranges::count(once_invariants(), finding.name) == 0) continue;
+      if (repeated == nullptr || std::ranges::count(once_invariants(), finding.name) == 0) continue;
       for (const GroupSpec* checked : invariants.groups_checking(finding.name))
         if (checked == group || checked->linked(LinkType::stores_in) == group)
           finding.unpromised = fmt::format("{} does not recognise every retry: {}", account.group, repeated->text);
-      if (!finding.unpromised.empty() && expects_invariant(scenario_, finding.name, false))
+      if (!finding.unpromised.empty() &&
+          (expects_invariant(scenario_, finding.name, false) || expects_invariant(scenario_, finding.name, true)))
         violate(finding, *repeated, std::exchange(finding.unpromised, {}));
     }
   }

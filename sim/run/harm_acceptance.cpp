@@ -96,7 +96,8 @@ bool can_violate(SevereHarm harm, const std::string& invariant) {
   switch (harm) {
     case SevereHarm::lost_writes:
       return invariant == NothingLost({}).name() || invariant == kCopiesAgree || is_among(loss_invariants(), invariant);
-    case SevereHarm::repeated_effects: return invariant == kEffectsOnce || is_among(once_invariants(), invariant);
+    case SevereHarm::repeated_effects:
+      return invariant == kEffectsOnce || invariant == "linearizability" || is_among(once_invariants(), invariant);
     case SevereHarm::half_done_operations: return invariant == kAllOrUndone;
     case SevereHarm::wrong_data: return is_of_copies && invariant != stale_write_invariant();
     case SevereHarm::stale_writes: return invariant == stale_write_invariant();

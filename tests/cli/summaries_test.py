@@ -41,7 +41,7 @@ system:
     arrivals: poisson rate=40/s
     mix: { put: 100% }
     calls: { db: { balance: leader, timeout: 200ms, retry: { max_attempts: 30, backoff: 100ms..100ms } } }
-  db: { kind: database, count: 3, commit: asynchronous, failover: { after: 1s } }
+  db: { kind: database, count: 3, commit: asynchronous, failover: { after: 1s }, deduplicate: true }
 faults: [{ at: 4s, partition: db-1 <-> db, for: 3s }]
 """
 SLOWDOWN = """orrery: 1

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import suite
 from harness import RELEASED, RELEASES, ROOT
-from upgrade_steps import UpgradeTest, use_current_metrics
+from upgrade_steps import UpgradeTest, add_idempotency_keys, use_current_metrics
 
 SOLUTIONS = {"sharded-store": "course_project/solution"}
 
@@ -96,6 +96,8 @@ class ReleasedFiles(UpgradeTest):
             self.assertEqual([run["fingerprint"] for run in report["runs"]], expected)
 
     def check_lessons(self, release, folder):
+        for system in folder.glob("systems/*.yaml"):
+            add_idempotency_keys(system)
         for file in sorted(folder.glob("*.yaml")):
             files = with_inputs(file)
             is_due = file.stem == "leader-election" or self.needs_run(release, files)
@@ -114,6 +116,8 @@ class ReleasedFiles(UpgradeTest):
             is_due = exercise.name == "circuit-breaker" or self.needs_run(release, graded)
             if is_due and self.is_first_copy(release, graded):
                 with self.subTest(release=release, exercise=exercise.name):
+                    for stage in exercise.glob("*.yaml"):
+                        add_idempotency_keys(stage)
                     options = ["--out", f"{release}-{exercise.name}"]
                     # If the shipped exercise lists the same stages, only the nightly checks run all the released ones.
                     if not self.needs_run(release, [exercise / "exercise.yaml"]):

@@ -3,7 +3,7 @@ from pathlib import Path
 
 import suite
 from harness import RELEASED, RELEASES
-from upgrade_steps import UpgradeTest
+from upgrade_steps import UpgradeTest, add_idempotency_keys
 
 
 def fingerprints_in(path):
@@ -40,6 +40,7 @@ class Scenarios(UpgradeTest):
         expected |= fingerprints_in(RELEASED.parent / "corrected_fingerprints.txt")
         for name, fingerprints in suite.sample(expected.items(), 16):
             with self.subTest(name):
+                add_idempotency_keys(scenarios / f"{name}.yaml")
                 runs = self.json("run", scenarios / f"{name}.yaml")["runs"]
                 self.assertEqual([run["fingerprint"] for run in runs], fingerprints)
 

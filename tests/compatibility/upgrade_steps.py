@@ -9,12 +9,25 @@ from harness import ProgramTest
 PERIODS = {"retry-storm": ("app, during: 0s..10s", "app, during: 0s..9s"),
            "metastable-failure": ("user, during: 2s..20s", "user, during: 2s..19s"),
            "facade-dies": ("browser, during: 10s..15s", "browser, during: 10s..14s")}
+STORE = re.compile(r"kind: (database|raft|shard|replica-shard)(?![\w-])"
+                   r"|kind: service\b((?!kind:).)*?data: (key-value|accounts|orders)", re.DOTALL)
 
 
 def for_successes(line: str) -> str:
     if "metric:" in line:
         return line.replace("metric:", "for: successes, metric:", 1)
     return re.sub(r"( +#.*)?$", " for successes", line, count=1)
+
+
+def add_idempotency_keys(file: Path) -> None:
+    """Gives each store the keys that it had by default up to 0.5.0."""
+    def with_keys(store: re.Match[str]) -> str:
+        line = store.string[:store.end()].rpartition("\n")[2]
+        indent = " " * (len(line) - len(line.lstrip()))
+        return store[0] + (", " if "{" in line else f"\n{indent}") + "deduplicate: true"
+
+    if "deduplicate: true" not in (text := file.read_text()):
+        file.write_text(STORE.sub(with_keys, text))
 
 
 def upgraded(text: str, report: dict[str, Any]) -> str:
@@ -34,7 +47,8 @@ def use_current_metrics(file: Path) -> None:
 
 class UpgradeTest(ProgramTest):
     def check_passes_after_upgrade(self, file: Path) -> dict[str, Any]:
-        """Returns the JSON of the file as it was released. The steps must not change what happens in a run."""
+        """Returns the JSON of the file with its former keys. The other steps must not change what happens in a run."""
+        add_idempotency_keys(file)
         released = self.json("run", file)
         if released["verdict"] in ("held", "unchecked"):
             return released

@@ -24,7 +24,8 @@ struct Example {
 
 const Example& example_of(const NodeKind& kind) {
   const std::string directory = "@-directory: { kind: shard-directory, shards: @, chunks: 8, items: 0 }";
-  const std::string legacy = "@-old: { kind: service, data: key-value, workers: 8, service_time: 1ms }";
+  const std::string legacy =
+      "@-old: { kind: service, data: key-value, workers: 8, service_time: 1ms, deduplicate: true }";
   const std::string both = "@-old: { timeout: 400ms }, CALL";
   const std::string migration =
       "{ kind: migration, facades: @-facade, plan: '50%, primary', interval: 200ms, guards: { good: 2, requests: 5 } }";
@@ -33,7 +34,7 @@ const Example& example_of(const NodeKind& kind) {
       "calls: { @-facade: { timeout: 1s } } }";
   const auto sharded = [](const std::string& name) {
     return std::vector<std::string>{
-        "@-shard: { kind: shard, count: 3, directory: " + name + " }",
+        "@-shard: { kind: shard, count: 3, deduplicate: true, directory: " + name + " }",
         "@-router: { kind: shard-router, directory: " + name + ", calls: { @-shard: { timeout: 200ms, retry: {} } } }",
         "@-user: { kind: client, arrivals: poisson rate=50/s, mix: MIX, calls: { @-router: { timeout: 1s } } }"};
   };
@@ -150,6 +151,7 @@ Endpoint ExampleSystem::add(const NodeKind& kind, const std::string& name, std::
   // The server at the end of a path holds the data.
   const Parameter* data = kind.parameters->find("data");
   if (!target && data != nullptr && data->default_text == "none") settings += ", data: key-value";
+  if (!target && kind.parameters->find("deduplicate") != nullptr) settings += ", deduplicate: true";
 
   const Endpoint behind = target.value_or(Endpoint());
   std::vector<std::string> lines = example.companions;

@@ -34,6 +34,7 @@ std::string servers(const Swarm& swarm, std::string_view transport) {
   return fmt::format(
       "  server:\n"
       "    kind: raft\n"
+      "    deduplicate: true\n"
       "    count: {}\n"
       "    transport: {}\n"
       "    election_timeout: {}\n"

@@ -102,7 +102,7 @@ def store(policies, **settings):
 
 def background_step():
     step = {"steps": [{"delay": "500ms"}, "db"], "wait": False}
-    return system_of({"user": user("api", RETRIED), "db": {"kind": "database"},
+    return system_of({"user": user("api", RETRIED), "db": {"kind": "database", "deduplicate": True},
                       "api": {"kind": "service", "calls": {"db": CALL}, "handles": {"add": {"steps": [step]}}}},
                      clients=["user"], feeds={"user": ["api"], "api": ["db"]}, holders=["db"])
 
@@ -145,10 +145,11 @@ class ProbeTest(unittest.TestCase):
 
     @suite.slow
     def test_failed_requests_and_lost_or_repeated_writes_are_found(self):
-        self.check(store(RETRIED), {"pause": "db", "for": "1s"})
+        self.check(store(RETRIED, deduplicate=True), {"pause": "db", "for": "1s"})
         self.check(store(CALL), {"pause": "db", "for": "1s"}, "requests failed")
-        self.check(store(RETRIED, deduplicate=False), {"pause": "db", "for": "1s"}, "writes repeated at db")
-        self.check(store(RETRIED), {"crash": "db", "for": "1s", "disk": "lose"}, "writes missing at db")
+        self.check(store(RETRIED), {"pause": "db", "for": "1s"}, "writes repeated at db")
+        self.check(store(RETRIED, deduplicate=True), {"crash": "db", "for": "1s", "disk": "lose"},
+                   "writes missing at db")
 
     @suite.slow
     def test_a_write_that_dies_in_a_background_step_is_found(self):

@@ -290,9 +290,9 @@ class FalseExitCodeTest(unittest.TestCase):
 
     @suite.slow
     def test_damage_is_found(self):
-        self.check(store(RETRIED), {"pause": "db", "for": "1s"})
-        self.check(store(RETRIED, deduplicate=False), {"pause": "db", "for": "1s"}, "repeated effects at db")
-        self.check(store(RETRIED), {"crash": "db", "for": "1s", "disk": "lose"}, "lost writes at db")
+        self.check(store(RETRIED, deduplicate=True), {"pause": "db", "for": "1s"})
+        self.check(store(RETRIED), {"pause": "db", "for": "1s"}, "repeated effects at db")
+        self.check(store(RETRIED, deduplicate=True), {"crash": "db", "for": "1s", "disk": "lose"}, "lost writes at db")
         self.check(store(RETRIED | {"balance": "leader"}, count=3, commit="asynchronous", failover={"after": "1s"}),
                    {"partition": "db-1 <-> others of db", "for": "4s"}, "lost writes at db")
         self.check(background_step(), {"kill": "api", "for": "200ms"}, "lost writes at db")

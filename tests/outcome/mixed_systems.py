@@ -73,6 +73,8 @@ class Builder:
         name = next(name for name in (stem, *(f"{stem}{number}" for number in range(2, 99)))
                     if name not in system.groups)
         system.groups[name] = {"kind": kind, **settings}
+        if kind.endswith(("database", "raft", "etcd", "zookeeper", "shard")) or "data" in settings:
+            system.groups[name].setdefault("deduplicate", True)
         system.feeds[name] = list(feeds)
         if fed_by:
             system.feeds[fed_by].append(name)

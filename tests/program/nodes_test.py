@@ -110,7 +110,8 @@ class Nodes(NodeTest):
 
     def test_background_tasks_locks_and_hedged_calls(self):
         self.scenario("calls: { slow: { timeout: 300ms }, fast: { timeout: 1s } }", client="",
-                      slow="{ kind: service, service_time: 800ms }", fast="{ kind: service, data: key-value }")
+                      slow="{ kind: service, service_time: 800ms }",
+                      fast="{ kind: service, data: key-value, deduplicate: true }")
         self.node("""
             async def on_start(self):
                 self.lock = Lock()

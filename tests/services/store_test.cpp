@@ -25,7 +25,7 @@ system:
     keys: uniform items=20
     mix: { get: 40%, put: 30%, add: 30% }
     calls: { stock: { timeout: 100ms, retry: { max_attempts: 5, backoff: 20ms..200ms } } }
-  stock: { kind: service, data: key-value, workers: 4, service_time: 1ms, disk: { sync: uniform 1ms..20ms } }
+  stock: { kind: service, data: key-value, workers: 4, service_time: 1ms, disk: { sync: uniform 1ms..20ms }, deduplicate: true }
 faults:
   - { every: 1s, crash: stock-1, for: 100ms }
 )";
@@ -52,8 +52,8 @@ system:
     calls:
       even: { timeout: 200ms, balance: leader, retry: { max_attempts: 5, backoff: 10ms..80ms } }
       odd: { timeout: 200ms, balance: leader, retry: { max_attempts: 5, backoff: 10ms..80ms } }
-  even: { kind: raft, count: 3, disk: { sync: uniform 1ms..20ms } }
-  odd: { kind: raft, count: 3, disk: { sync: uniform 1ms..20ms } }
+  even: { kind: raft, count: 3, disk: { sync: uniform 1ms..20ms }, deduplicate: true }
+  odd: { kind: raft, count: 3, disk: { sync: uniform 1ms..20ms }, deduplicate: true }
 faults:
   - { every: 2s, crash: leader of even, for: 1s, optional: true }
   - { every: 2300ms, crash: leader of odd, for: 1s, optional: true }

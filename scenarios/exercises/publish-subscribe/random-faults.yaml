@@ -20,7 +20,7 @@ system:
     trigger: { fault: crash, reply: 10%, send: 3%, sync: 3%, for: 30ms, during: 0s..3s, times: 8 }
     disk: { sync: uniform 20ms..40ms }
     calls: { billing: { timeout: 1s }, mailer: { timeout: 1s } }
-  billing: &subscriber { kind: service, data: key-value, data_audit: true, workers: 8, service_time: uniform 1ms..10ms, error_rate: 5% }
+  billing: &subscriber { kind: service, data: key-value, data_audit: true, workers: 8, service_time: uniform 1ms..10ms, error_rate: 5%, deduplicate: true }
   mailer: *subscriber
 
 faults:

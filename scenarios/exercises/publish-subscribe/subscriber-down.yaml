@@ -20,7 +20,7 @@ system:
     checks: [ordered-delivery]
     disk: { sync: uniform 20ms..40ms }
     calls: { billing: { timeout: 1s }, mailer: { timeout: 1s } }
-  billing: &subscriber { kind: service, data: key-value, data_audit: true, workers: 8, service_time: uniform 1ms..10ms }
+  billing: &subscriber { kind: service, data: key-value, data_audit: true, workers: 8, service_time: uniform 1ms..10ms, deduplicate: true }
   mailer: *subscriber
 
 faults:

@@ -32,7 +32,7 @@ system:
     checks: [linearizability]
     settings: { stores: 3, keys: 60 }
     calls: { store: { timeout: 1s } }
-  store: { kind: service, count: 3, data: key-value, workers: 100, service_time: uniform 10ms..30ms }
+  store: { kind: service, count: 3, data: key-value, workers: 100, service_time: uniform 10ms..30ms, deduplicate: true }
 
 faults:
   - { id: loaded, at: 302ms, stop: loader }

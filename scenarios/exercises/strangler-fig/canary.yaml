@@ -33,8 +33,8 @@ system:
     checks: [linearizability]
     settings: { keys: 100 }
     calls: { legacy: { timeout: 1s }, modern: { timeout: 1s } }
-  legacy: { kind: service, data: key-value, workers: 100, service_time: uniform 10ms..30ms }
-  modern: { kind: service, data: key-value, workers: 100, service_time: uniform 1ms..3ms }
+  legacy: { kind: service, data: key-value, workers: 100, service_time: uniform 10ms..30ms, deduplicate: true }
+  modern: { kind: service, data: key-value, workers: 100, service_time: uniform 1ms..3ms, deduplicate: true }
 
 faults:
   - { id: loaded, at: 502ms, stop: loader }

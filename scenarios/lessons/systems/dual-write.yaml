@@ -22,7 +22,7 @@ system:
       broker: { timeout: 300ms }
     handles:
       put: { steps: [orders, { call: broker, on_failure: ignore }] }
-  orders: { kind: database, count: 1 }
+  orders: { kind: database, count: 1, deduplicate: true }
   broker: { kind: broker, partitions: 1, initial_delay: 0ms }
   billing:
     kind: consumer

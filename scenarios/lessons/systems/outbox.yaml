@@ -21,7 +21,7 @@ system:
       orders: { timeout: 300ms }
     handles:
       put: { steps: [orders] }
-  orders: { kind: database, count: 1 }
+  orders: { kind: database, count: 1, deduplicate: true }
   relay: { kind: relay, follows: orders, publishes_to: broker, poll: 250ms }
   broker: { kind: broker, partitions: 1, initial_delay: 0ms }
   billing:

@@ -18,6 +18,7 @@ system:
   server:
     kind: raft
     count: 3
+    deduplicate: true
     election_timeout: 500ms..990ms
     heartbeat: 200ms
     disk: { sync: 100us }

@@ -52,6 +52,7 @@ system:
   shard:
     kind: replica-shard
     count: 6
+    deduplicate: true
     replication_factor: 3
     directory: directory
     data: orders

@@ -13,6 +13,7 @@ const Parameters& MeasuredRaft::all_parameters() {
     list.push_back({"campaign_sync", ParameterType::distribution, "2ms", "0ms..1min",
                     "Time a candidate takes to write its vote for itself to disk. The time to write any other vote is "
                     "set by `disk.sync`"});
+    list.push_back(kDeduplicateParameter);
     return Parameters(std::move(list));
   }();
   return all;

@@ -41,8 +41,10 @@ std::vector<std::unique_ptr<Checker>> raft_checkers(const CheckedGroup& group) {
   checkers.push_back(std::make_unique<LogMatching>(group.nodes));
   checkers.push_back(std::make_unique<LeaderCompleteness>(group.nodes));
   checkers.push_back(std::make_unique<StateMachineSafety>(group.nodes));
-  checkers.push_back(std::make_unique<ExactlyOnce>(
-      group.nodes, group.has_plain_ways ? group.origins : std::vector<NodeId>(), group.values->system()));
+  // Without idempotency keys, each attempt is a request of its own, and the ledger counts the repetitions.
+  const SystemGraph* system = KeyRules(*group.values, true).deduplicates ? group.values->system() : nullptr;
+  checkers.push_back(
+      std::make_unique<ExactlyOnce>(group.nodes, group.has_plain_ways ? group.origins : std::vector<NodeId>(), system));
   if (group.has_plain_ways && data_of(*group.values) == "key-value")
     checkers.push_back(std::make_unique<Linearizability>(group.origins));
   checkers.push_back(std::make_unique<ElectionLiveness>(group.nodes, election_liveness_bound(*group.values)));

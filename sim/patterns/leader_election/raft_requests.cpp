@@ -15,7 +15,16 @@ void Raft::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   if (role_ != Role::leader) return decline(ctx, asker, AnswerStatus::redirected, leader_);
   if (settings_.reads != Reads::log && machine().is_read(call.operation.what))
     return on_read(ctx, asker, call.operation);
-  on_command(ctx, asker, call);
+  if (from == ctx.self() || machine().is_read(call.operation.what)) return on_command(ctx, asker, call);
+  // The entries of this term are in pending_ until they are applied, but those of earlier leaders are not.
+  const auto is_taken = [&](IdempotencyKey key) {
+    for (LogIndex at = applied_ + 1; at <= log_.last_index() && log_.entry(at)->term < term(); ++at)
+      if (log_.entry(at)->effect == key) return true;
+    return pending_.contains(key) || has_taken_effect(call.origin, key);
+  };
+  ServiceCall attempt = call;
+  attempt.idempotency_key = server_.key_of_attempt(call.operation, call.idempotency_key, is_taken);
+  on_command(ctx, asker, attempt);
 }
 
 // Dissertation, section 6.3: what has taken effect is answered again, what is on its way is answered when it is there,

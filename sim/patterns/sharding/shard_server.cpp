@@ -319,9 +319,11 @@ Bytes ShardServer::size_of_new(const StateMachine::KeyTest& is_wanted) const {
 }
 
 Result ShardServer::write(Context& ctx, const Request& request) {
-  const ServiceCall& call = request.call;
+  ServiceCall call = request.call;
   const auto client = static_cast<std::int64_t>(index(call.origin.client));
   data_.forget(call.origin);
+  call.idempotency_key = server_.key_of_attempt(
+      call.operation, call.idempotency_key, [&](IdempotencyKey key) { return data_.effects().has(call.origin, key); });
   if (has_done(call)) {
     ctx.record(service::kEffectKnown, request.from, call.origin.operation, call.idempotency_key, client);
     return data_.effects().answer(call.origin, call.idempotency_key).value_or(Result());

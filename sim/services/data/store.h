@@ -67,6 +67,7 @@ class Store {
   SyncedDisk::Write latest() const { return disk_.latest(); }
   bool is_durable(SyncedDisk::Write write) const { return disk_.is_durable(write); }
   const StateMachine& machine() const { return data_.machine(); }
+  const Effects& effects() const { return data_.effects(); }
   std::int64_t next_position() const { return first_position_ + std::ssize(places_); }
 
   // Of those who follow it; false where the message is none of theirs.

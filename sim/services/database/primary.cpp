@@ -134,10 +134,13 @@ void Primary::execute(Context& ctx, NodeId from, const ServiceCall& call) {
 void Primary::write(Context& ctx, NodeId from, const ServiceCall& call) {
   Result result;
   events_.clear();
-  if (const auto known = latest_.effects().answer(call.origin, call.idempotency_key)) {
+  const IdempotencyKey effect = server_.key_of_attempt(call.operation, call.idempotency_key, [&](IdempotencyKey key) {
+    return latest_.effects().has(call.origin, key);
+  });
+  if (const auto known = latest_.effects().answer(call.origin, effect)) {
     result = *known;
   } else {
-    result = latest_.carry_out(call.origin, call.idempotency_key, call.operation, events_);
+    result = latest_.carry_out(call.origin, effect, call.operation, events_);
     latest_.forget(call.origin);
     if (const Bytes size = inserted_bytes(call.operation); size > 0 && result.status == AnswerStatus::ok)
       append(ctx, {.rows = (size + settings_.record_size - 1) / settings_.record_size});

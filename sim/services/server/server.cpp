@@ -12,9 +12,9 @@ constexpr Name kAnswerSizes{"answer-size"};
 
 KeyRules::KeyRules(const ParameterValues& values, bool has_data) : is_store(has_data) {
   const auto is_set = [&](std::string_view path) { return values.has(path) && values.boolean(path); };
-  deduplicates = !values.has("deduplicate") || is_set("deduplicate");
   remembers_undo = is_set("remembers_undo");
   needs_keys = remembers_undo || is_set("idempotent") || is_set("durable_idempotency");
+  deduplicates = needs_keys || !values.has("deduplicate") || is_set("deduplicate");
 }
 
 void Server::receive(Context& ctx, NodeId caller, ServiceCall& call) {
@@ -30,9 +30,12 @@ void Server::receive(Context& ctx, NodeId caller, ServiceCall& call) {
   if (rules_.needs_keys) operation.salt = 0;
   operation.is_guarded = operation.is_guarded || rules_.remembers_undo;
   if (!rules_.is_store || caller == ctx.self()) return;
-  if (!rules_.deduplicates)
-    operation.salt = Digest().add(index(caller)).add(call.from.caller).add(call.from.number).value();
   if (operation.salt != 0) call.idempotency_key = idempotency_key(call.idempotency_key, operation.salt);
+}
+
+// Rows that are copied from another store are upserts by their version, and a guarded step carries its key.
+bool Server::recognises_repetition(const Operation& write) const {
+  return rules_.deduplicates || write.copied != 0 || write.what == kBulkInsert || write.is_guarded;
 }
 
 bool Server::on_probe(Context& ctx, const Envelope& envelope) {

@@ -38,10 +38,10 @@ inline constexpr Parameter kMaxConnectionsParameter{
 inline constexpr Parameter kDeduplicateParameter{
     "deduplicate",
     ParameterType::boolean,
-    "true",
+    "false",
     "",
     "Whether the store recognises a repeated write by its idempotency key. If false, it applies every attempt, as a "
-    "plain SQL update does",
+    "plain SQL update does. `remembers_undo` implies it, and so does a service's `idempotent`",
     against(harms::kRepeats, "true")};
 inline constexpr Parameter kRemembersUndoParameter{
     "remembers_undo",
@@ -70,6 +70,14 @@ class Server {
   explicit Server(MessageSize answer_size = MessageSize(), Transport transport = Transport::stream)
       : answer_size_(std::move(answer_size)), transport_(transport) {}
   void set_key_rules(const KeyRules& rules) { rules_ = rules; }
+  // The key under which a store decides a write. Unless it deduplicates, each attempt gets a key that is not taken.
+  template <class IsTaken>
+  IdempotencyKey key_of_attempt(const Operation& write, IdempotencyKey key, const IsTaken& is_taken) const {
+    constexpr std::int64_t kRepetition = -1;
+    if (recognises_repetition(write)) return key;
+    while (is_taken(key)) key = idempotency_key(key, kRepetition);
+    return key;
+  }
   // A kind that sets a timeout must also pass its timers on.
   KeepAlive& keep_alive() { return keep_alive_; }
 
@@ -110,6 +118,7 @@ class Server {
   bool is_idle() const { return open_ == 0; }
 
  private:
+  bool recognises_repetition(const Operation& write) const;
   static bool on_probe(Context& ctx, const Envelope& envelope);
   void receive(Context& ctx, NodeId caller, ServiceCall& call);
   static void end_serving(const Context& ctx, const ReturnAddress& to, Span::End end);

@@ -373,6 +373,9 @@ void Service::serve(Context& ctx, std::uint32_t slot) {
   }
   const steps::Step& after_commit = request.handler->after_commit;
   if (!after_commit.steps.empty()) will_publish(ctx, request, after_commit);
+  request.idempotency_key = server_.key_of_attempt(request.operation, request.idempotency_key, [&](IdempotencyKey key) {
+    return store_->effects().has(request.origin, key);
+  });
   request.result = store_->carry_out(ctx, request.origin, request.idempotency_key, request.operation, request.position);
   copy_->on_written(store_->written());
   if (is_audited_)

@@ -91,9 +91,6 @@ const Parameters Service::parameters{
 
 std::string Service::contradiction(const ParameterValues& values) {
   if (is_audited(values) && values.word("data") != "key-value") return "data_audit requires data: key-value";
-  for (const std::string setting : {"idempotent", "durable_idempotency"})
-    if (values.has("deduplicate") && !values.boolean("deduplicate") && values.boolean(setting))
-      return "deduplicate: false contradicts " + setting + ": true";
   if (values.word("calling") == "by-key") {
     if (values.has("publishes_to")) return "calling: by-key makes one call per request: remove 'publishes_to'";
     for (const Call& call : values.calls()) {

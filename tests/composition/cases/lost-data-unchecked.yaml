@@ -8,7 +8,7 @@ system:
   old: { kind: service, workers: 8, service_time: 1ms, calls: { router: { timeout: 400ms } } }
   new: { kind: service, workers: 8, service_time: 1ms, calls: { router: { timeout: 400ms } } }
   router: { kind: shard-router, directory: directory, calls: { shard: { timeout: 200ms, deadline: 2s, retry: { max_attempts: 10, backoff: 10ms..100ms } } } }
-  shard: { kind: shard, count: 3, directory: directory }
+  shard: { kind: shard, count: 3, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, members: 2, pieces: 12, items: 0 }
 faults:
   - { at: 4s, crash: shard-1 }

@@ -46,7 +46,7 @@ system:
     session: 10s
     request_timeout: 3s
     commit_every: 5s
-  usage-db: { kind: database, count: 2, service_time: 2ms }
+  usage-db: { kind: database, count: 2, service_time: 2ms, deduplicate: true }
 
 faults:
   - { id: broker-down, at: 18s, crash: kafka-2, for: 16s }

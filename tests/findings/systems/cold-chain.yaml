@@ -6,6 +6,6 @@ system:
   mosquitto: { kind: mqtt-broker, like: mosquitto, max_queued_messages: 100 }
   wallboard: { kind: mqtt-client, connects_to: mosquitto, filter: "warehouse/#", qos: 0 }
   ingest: { kind: event-handler, subscribes_to: mosquitto, calls: { timescale: { timeout: 500ms } } }
-  timescale: { kind: database }
+  timescale: { kind: database, deduplicate: true }
 faults:
   - { at: 8s, partition: mosquitto <-> ingest, for: 11s }

@@ -5,8 +5,8 @@ network: { preset: lan, stream: { reset_after: 2s } }
 system:
   reconciler: { kind: reconciler, count: 1, entities: 40, every: 200ms, calls: { service: { timeout: 100ms, retry: {} }, service-b: { timeout: 1s } } }
   facade: { kind: facade, count: 2, calls: { service: { timeout: 300ms, retry: {} }, service-b: { timeout: 300ms } }, overhead: 400us, users: { first: 5 } }
-  service: { kind: service, count: 1, data: key-value, workers: 16, service_time: 20ms, queue: { drop_expired: false }, feed: { delay: 200ms } }
-  service-b: { kind: service, count: 1, data: key-value, workers: 4, queue: { target: 10ms }, calling: by-key }
+  service: { kind: service, count: 1, data: key-value, workers: 16, service_time: 20ms, queue: { drop_expired: false }, feed: { delay: 200ms }, deduplicate: true }
+  service-b: { kind: service, count: 1, data: key-value, workers: 4, queue: { target: 10ms }, calling: by-key, deduplicate: true }
   migration: { kind: migration, facades: facade, plan: "shadow, 10%, 50%, primary, retired", guards: { requests: 5, comparisons: 5 }, together: false }
   client: { kind: client, calls: { facade: { timeout: 100ms, retry: { previous_hosts: exclude }, adaptive_throttle: {} } }, count: 1, arrivals: poisson rate=10/s, keys: hot-spot items=40 hot=10% load=50%, mix: { get: 50%, put: 50% }, value: 10 }
 faults:

@@ -9,7 +9,7 @@ system:
     every: 500ms
     election: { coordinator: etcd, recipe: kubernetes, lease_duration: 6s, renew_deadline: 4s, retry_period: 1s }
     calls: { invoices: { timeout: 400ms } }
-  invoices: { kind: service, data: key-value, workers: 4 }
+  invoices: { kind: service, data: key-value, workers: 4, deduplicate: true }
   portal: { kind: service, count: 2, workers: 8, calls: { invoices: { timeout: 400ms } } }
   household: { kind: client, arrivals: poisson rate=20/s, mix: { get: 100% }, calls: { portal: { timeout: 1s } } }
 faults:

@@ -16,9 +16,9 @@ system:
           - { call: hotels, operation: put, undo: delete }
           - { call: cars, operation: put, undo: delete, chance: 40% }
           - { call: email, on_failure: ignore }
-  flights: { kind: service, data: key-value, workers: 32, service_time: lognormal median=90ms sigma=0.4 }
-  hotels: { kind: service, data: key-value, workers: 32, service_time: lognormal median=200ms sigma=0.4 }
-  cars: { kind: service, data: key-value, workers: 16, service_time: lognormal median=60ms sigma=0.4 }
+  flights: { kind: service, data: key-value, workers: 32, service_time: lognormal median=90ms sigma=0.4, deduplicate: true }
+  hotels: { kind: service, data: key-value, workers: 32, service_time: lognormal median=200ms sigma=0.4, deduplicate: true }
+  cars: { kind: service, data: key-value, workers: 16, service_time: lognormal median=60ms sigma=0.4, deduplicate: true }
   email: { kind: service, count: 2, service_time: 10ms }
 faults:
   - { at: 12s, rolling-restart: booking, how: kill, down: 3s, gap: 2s }

@@ -20,8 +20,8 @@ system:
           - { call: hotels, operation: put, undo: delete }
           - { call: confirmations, operation: booked, on_failure: ignore }
   fares: { kind: service, count: 2, workers: 6, service_time: lognormal median=40ms sigma=0.5 }
-  flights: { kind: service, data: key-value, workers: 8, service_time: 45ms }
-  hotels: { kind: service, data: key-value, workers: 8, service_time: lognormal median=80ms sigma=0.5 }
+  flights: { kind: service, data: key-value, workers: 8, service_time: 45ms, deduplicate: true }
+  hotels: { kind: service, data: key-value, workers: 8, service_time: lognormal median=80ms sigma=0.5, deduplicate: true }
   confirmations: { kind: topic }
   mailer: { kind: subscriber, count: 2, subscribes_to: confirmations, service_time: 50ms }
 faults:

@@ -4,7 +4,7 @@ run_for: 18s
 network: { preset: lan, stream: { reset_after: 2s } }
 system:
   shard-directory: { kind: shard-directory, count: 2, shards: shard, chunks: 16, items: 100, members: 3 }
-  shard: { kind: shard, directory: shard-directory, count: 3, replication_factor: 1, data: key-value }
+  shard: { kind: shard, directory: shard-directory, count: 3, replication_factor: 1, data: key-value, deduplicate: true }
   shard-router: { kind: shard-router, calls: { shard: { timeout: 100ms, retry: {}, adaptive_throttle: { window: 3100ms } } }, directory: shard-directory, count: 1 }
   client: { kind: client, calls: { shard-router: { timeout: 100ms, retry: {} } }, count: 1, arrivals: constant rate=15/s, keys: zipf items=50 exponent=0.99, mix: { get: 30%, put: 50%, get-many: 20% }, value: 10 }
 faults:

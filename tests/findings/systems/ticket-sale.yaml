@@ -34,7 +34,7 @@ system:
     capacity: 600
     start_full: true
     calls: { catalog-db: { timeout: 350ms } }
-  catalog-db: { kind: service, data: key-value, workers: 2, service_time: exponential mean=30ms }
+  catalog-db: { kind: service, data: key-value, workers: 2, service_time: exponential mean=30ms, deduplicate: true }
   checkout:
     kind: service
     count: 2
@@ -50,7 +50,7 @@ system:
           - { call: seats, operation: withdraw, value: 2, undo: deposit }
           - psp
           - { call: mailer, on_failure: ignore }
-  seats: { kind: database, count: 2, data: accounts, initial_balance: 1000, commit: synchronous }
+  seats: { kind: database, count: 2, data: accounts, initial_balance: 1000, commit: synchronous, deduplicate: true }
   psp: { kind: service, workers: 32, effects: true, service_time: lognormal median=180ms sigma=0.35 }
   mailer: { kind: service, workers: 4, service_time: 10ms }
 

@@ -5,8 +5,8 @@ network: { preset: lan, stream: { reset_after: 2s } }
 system:
   change-capture: { kind: change-capture, calls: { service: { timeout: 300ms }, service-b: { timeout: 300ms, retry: {} } } }
   facade: { kind: facade, count: 2, captures: change-capture, calls: { service: { timeout: 100ms, retry: {} }, service-b: { timeout: 1s, retry: { max_attempts: 6 }, outlier_detection: { interval: 1340ms, ejection: 2320ms..3480ms } } } }
-  service: { kind: service, count: 1, data: key-value, workers: 16 }
-  service-b: { kind: service, count: 1, data: key-value, workers: 4, effects: false }
+  service: { kind: service, count: 1, data: key-value, workers: 16, deduplicate: true }
+  service-b: { kind: service, count: 1, data: key-value, workers: 4, effects: false, deduplicate: true }
   migration: { kind: migration, facades: facade, plan: "shadow, 10%, 50%, primary, retired", guards: { requests: 5, comparisons: 5, coverage: 50%, errors: 100%, differences: { relative: 1% } } }
   client: { kind: client, calls: { facade: { timeout: 1s, retry: {} } }, count: 1, arrivals: closed think=exponential mean=150ms outstanding=2, keys: zipf items=50 exponent=0.99, mix: { get: 50%, put: 50% }, value: 10 }
 faults:

@@ -4,6 +4,7 @@ from random import Random
 LOAD_MS, FAULTS_END_MS = 3000, 4500
 BROKERS = ["broker", "topic", "mqtt-broker"]
 PATIENT = {"timeout": "300ms", "retry": {"max_attempts": 6, "backoff": "20ms..100ms"}}
+KEYED_STORES = ("database", "raft", "shard", "replica-shard")
 LEADERS = {"database": "primary", "raft": "leader"}
 
 
@@ -29,6 +30,8 @@ class Builder:
         taken = sum(other.split("-")[0] == name for other in self.groups)
         name += f"-{chr(ord('a') + taken)}" if taken else ""
         self.groups[name] = {"kind": kind, **settings}
+        if kind in KEYED_STORES or (kind == "service" and "data" in settings):
+            self.groups[name]["deduplicate"] = True
         if is_target:
             self.targets.append(name)
         return name

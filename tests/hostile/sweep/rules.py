@@ -8,6 +8,7 @@ from typing import Callable, NamedTuple
 ENDS = "crash kill stop"
 RAFT = "raft measured-raft etcd zookeeper controller replica-shard"
 STORES = RAFT + " service database event-store shard shard-directory quorum-store"
+KEYED_STORES = "raft measured-raft etcd zookeeper replica-shard service database shard"
 BROKERS = "broker topic mqtt-broker"
 
 RAFT_SAFETY = "election-safety one-vote-per-term log-matching leader-completeness state-machine-safety exactly-once"
@@ -64,6 +65,9 @@ class Facts:
 
     def database_fails_over(self):
         return self.has_several("database") and (self.hit("database") or self.commands("switchover promote"))
+
+    def repeats_calls(self) -> bool:
+        return any(self.has("*", path) for path in ("calls.*.retry", "calls.*.hedge", "follows", "subscribes_to"))
 
     def reads_broker(self, kind):
         sources = self.values(kind, "follows") + self.values(kind, "subscribes_to")

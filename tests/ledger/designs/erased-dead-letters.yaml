@@ -6,7 +6,7 @@ system:
   bus: { kind: broker, initial_delay: 100ms }
   sink: { kind: consumer, subscribes_to: bus, start_from: earliest, max_attempts: 1, dead_letters_to: letters, calls: { db: { timeout: 200ms } } }
   letters: { kind: broker }
-  db: { kind: database }
+  db: { kind: database, deduplicate: true }
 faults:
   - { id: down, at: 2s, outage: db, for: 2s }
   - { at: 9s, stop: shop }

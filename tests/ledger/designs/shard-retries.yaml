@@ -2,7 +2,7 @@ orrery: 1
 title: Shards apply retries again
 run_for: 6s
 system:
-  user: { kind: client, arrivals: constant rate=50/s, keys: increasing, mix: { put: 100% }, calls: { router: { timeout: 3s } } }
+  user: { kind: client, arrivals: constant rate=50/s, keys: increasing, mix: { add: 100% }, calls: { router: { timeout: 3s } } }
   router:
     kind: shard-router
     directory: directory

@@ -15,7 +15,7 @@ system:
       browse: { steps: [{ call: db, operation: get }] }
       edit: { steps: [{ call: db, operation: put }] }
   api: { kind: service, on: us-east, workers: 64, calls: { db: { balance: leader } } }
-  db: { kind: database, on: us-east, count: 2, workers: 1, service_time: 20ms }
+  db: { kind: database, on: us-east, count: 2, workers: 1, service_time: 20ms, deduplicate: true }
 expect:
   - { metric: success_rate, of: user, at_least: 99% }
   - { metric: success_rate, of: partner, at_least: 99% }

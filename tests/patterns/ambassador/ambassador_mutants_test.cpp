@@ -115,7 +115,7 @@ system:
     calls: { ambassador: { timeout: 60ms, retry: { max_attempts: 5, backoff: 5ms..50ms } } }
   ambassador: { kind: ambassador, count: 2, calls: { shop: { timeout: 50ms, retry: { max_attempts: 2, backoff: 1ms..5ms } } } }
   shop: { kind: service, count: 2, workers: 50, service_time: 1ms, calls: { store: { timeout: 45ms, balance: leader } } }
-  store: { kind: raft, count: 3, disk: { sync: uniform 5ms..40ms } }
+  store: { kind: raft, count: 3, disk: { sync: uniform 5ms..40ms }, deduplicate: true }
 )";
 
 template <class Proxy>

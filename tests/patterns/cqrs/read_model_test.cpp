@@ -26,7 +26,7 @@ system:
     mix: { get: 50%, put: 20%, add: 30% }
     calls: { front: { timeout: 300ms, retry: { max_attempts: 5, backoff: 20ms..200ms } } }
   front: { kind: query-router, primary: stock, on_stale: WHEN_OLD, calls: { stock: { timeout: 100ms }, page: { timeout: 200ms } } }
-  stock: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms, feed: { numbers: at-begin } }
+  stock: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms, feed: { numbers: at-begin }, deduplicate: true }
   page: { kind: read-model, count: 2, PARTITIONED follows: stock, workers: 8, service_time: 1ms,
           projection: { time: exponential mean=3ms }, disk: { sync: uniform 5ms..15ms } }
 faults:
@@ -126,7 +126,7 @@ run_for: 12300ms
 system:
   buyer: { kind: client, arrivals: poisson rate=100/s, keys: uniform items=20, mix: { put: 50%, add: 50% },
            calls: { stock: { timeout: 300ms, retry: { max_attempts: 5, backoff: 20ms..200ms } } } }
-  stock: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms, feed: { numbers: at-begin } }
+  stock: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms, feed: { numbers: at-begin }, deduplicate: true }
   relay: { kind: relay, count: 2, follows: stock, publishes_to: news, RULES }
   news: { kind: broker }
   page: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }
@@ -194,7 +194,7 @@ std::string relayed_store(const std::string& store, const std::string& broker) {
       "           calls: { stock: { timeout: 1s, balance: leader, retry: { max_attempts: 9 } } } }\n"
       "  stock: { kind: " +
       store +
-      " }\n"
+      ", deduplicate: true }\n"
       "  relay: { kind: relay, follows: stock, publishes_to: news }\n"
       "  news: { kind: " +
       broker +

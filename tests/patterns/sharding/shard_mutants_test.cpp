@@ -47,7 +47,7 @@ system:
     count: 3
     directory: directory
     calls: { shard: { deadline: 2s, timeout: 100ms, retry: { max_attempts: 30, backoff: 5ms..50ms, jitter: full } } }
-  shard: { kind: SHARD, directory: directory, copy: { batch: 8KiB } }
+  shard: { kind: SHARD, directory: directory, copy: { batch: 8KiB }, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, members: 3, placement: slots, chunks: 16, items: 1000, value_size: 1KiB }
 faults:
   - { at: 500ms, add-shard: LAST }

@@ -38,9 +38,9 @@ system:
     kind: change-capture
     lag: 100ms
     calls: { shop: { timeout: 500ms }, cart: { timeout: 500ms }, search: { timeout: 500ms } }
-  shop: { kind: service, data: key-value, workers: 16, service_time: 5ms }
-  cart: { kind: service, data: key-value, workers: 16, service_time: 4ms }
-  search: { kind: service, data: key-value, workers: 16, service_time: 4ms }
+  shop: { kind: service, data: key-value, workers: 16, service_time: 5ms, deduplicate: true }
+  cart: { kind: service, data: key-value, workers: 16, service_time: 4ms, deduplicate: true }
+  search: { kind: service, data: key-value, workers: 16, service_time: 4ms, deduplicate: true }
 )";
 
 // Few entities, so that each is written all the time while its user moves, and back.
@@ -72,9 +72,9 @@ system:
     kind: change-capture
     lag: 10ms
     calls: { shop: { timeout: 100ms }, cart: { timeout: 100ms }, search: { timeout: 100ms } }
-  shop: { kind: service, data: key-value, workers: 16, service_time: 3ms }
-  cart: { kind: service, data: key-value, workers: 16, service_time: 2ms }
-  search: { kind: service, data: key-value, workers: 16, service_time: 2ms }
+  shop: { kind: service, data: key-value, workers: 16, service_time: 3ms, deduplicate: true }
+  cart: { kind: service, data: key-value, workers: 16, service_time: 2ms, deduplicate: true }
+  search: { kind: service, data: key-value, workers: 16, service_time: 2ms, deduplicate: true }
 nemesis: { profile: hostile, during: 300ms..6s, of: facade and migration and capture and shop and cart and search, rate: 300/min, lasts: 20ms..300ms }
 )";
 
@@ -95,7 +95,7 @@ system:
   capture: { kind: change-capture, lag: 100ms, calls: { shop: { timeout: 1s }, router: { timeout: 1s } } }
   shop: { kind: service, data: key-value, workers: 16, service_time: 1ms }
   router: { kind: shard-router, directory: directory, calls: { shard: { timeout: 200ms, retry: { max_attempts: 3 } } } }
-  shard: { kind: shard, count: 2, directory: directory }
+  shard: { kind: shard, count: 2, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, pieces: 4, items: 0 }
 )";
 

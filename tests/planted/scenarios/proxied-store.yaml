@@ -9,4 +9,4 @@ system:
     mix: { get: 50%, add: 50% }
     calls: { ambassador: { timeout: 200ms, retry: { max_attempts: 5, backoff: 10ms..100ms } } }
   ambassador: { kind: ambassador, calls: { store: { timeout: 100ms, balance: leader } } }
-  store: { kind: raft, count: 3 }
+  store: { kind: raft, count: 3, deduplicate: true }

@@ -12,6 +12,6 @@ system:
     kind: shard-router
     directory: directory
     calls: { shard: { deadline: 2s, timeout: 100ms, retry: { max_attempts: 10, backoff: 5ms..50ms } } }
-  shard: { kind: shard, count: 4, directory: directory, copy: { batch: 16KiB, speed: 20Mbit/s } }
+  shard: { kind: shard, count: 4, directory: directory, copy: { batch: 16KiB, speed: 20Mbit/s }, deduplicate: true }
   directory:
     { kind: shard-directory, shards: shard, members: 3, placement: ring points=2, load_max: 1.25, chunks: 16, items: 1000 }

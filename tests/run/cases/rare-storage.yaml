@@ -7,7 +7,7 @@ system:
                value_size: 10KiB, range_max: 1MiB, balancer: others }
   balancer: { kind: shard-balancer, count: 2, directory: directory, every: 200ms }
   user: { kind: client, arrivals: poisson rate=20/s, mix: { put: 100% }, calls: { db: { timeout: 1s, balance: leader } } }
-  db: { kind: database, count: 2 }
+  db: { kind: database, count: 2, deduplicate: true }
   writer: { kind: client, arrivals: poisson rate=5/s, mix: { put: 100% }, calls: { echo: { timeout: 1s } } }
   echo: { kind: program }
 faults:

@@ -25,7 +25,7 @@ system:
     authorization: { principals: egress }
     tls: { mode: simple }
     calls: { store: { timeout: 100ms, retry: { max_attempts: 2 } } }
-  store: { kind: raft, count: 3 }
+  store: { kind: raft, count: 3, deduplicate: true }
 faults:
   - { at: 0.5s, kill: ingress-1, for: 200ms }
   - { at: 1s, crash: ingress-2, for: 200ms }

@@ -6,7 +6,7 @@ system:
           calls: { front: { timeout: 300ms, retry: { max_attempts: 8, backoff: 50ms..500ms } } } }
   stray: { kind: client, arrivals: constant rate=20/s, mix: { put: 100% }, calls: { page: { timeout: 1s } } }
   front: { kind: query-router, count: 2, primary: orders, calls: { orders: { timeout: 200ms }, page: { timeout: 200ms } } }
-  orders: { kind: service, data: key-value, workers: 8, service_time: 50ms }
+  orders: { kind: service, data: key-value, workers: 8, service_time: 50ms, deduplicate: true }
   page: { kind: read-model, follows: orders }
 faults:
   - { at: 1s, stop: front-1, for: 500ms }

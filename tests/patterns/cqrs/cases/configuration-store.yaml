@@ -7,7 +7,7 @@ system:
     arrivals: closed think=100ms
     mix: { put: 100% }
     calls: { db: { balance: leader, timeout: 300ms, retry: { max_attempts: 1000, backoff: 50ms..50ms } } }
-  db: { kind: database, count: 3, failover: { arbiter: store, store: dcs, after: 6s } }
+  db: { kind: database, count: 3, failover: { arbiter: store, store: dcs, after: 6s }, deduplicate: true }
   dcs: { kind: etcd, count: 3 }
 variants:
   - { id: minority-down, set: { faults: [{ at: 5s, crash: leader of dcs }] } }

@@ -5,7 +5,7 @@ network: { preset: wan, regions: [us-east, us-west, eu-west] }
 system:
   user: { kind: client, on: [us-east], arrivals: poisson rate=20/s, keys: increasing, mix: { put: 100% }, calls: { db: { timeout: 1s, balance: leader, retry: { max_attempts: 3 } } } }
   arbiter: { kind: etcd, count: 3, like: etcd-3.5, on: [us-east, us-west, eu-west] }
-  db: { kind: database, count: 4, on: [us-east, us-west], failover: { arbiter: store, store: arbiter, after: 10s, fencing: false } }
+  db: { kind: database, count: 4, on: [us-east, us-west], failover: { arbiter: store, store: arbiter, after: 10s, fencing: false }, deduplicate: true }
 faults:
   - { at: 15s, isolate: zone us-east, for: 43s }
 variants:

@@ -5,7 +5,7 @@ story: >
 run_for: 8s
 system:
   user: { kind: client, arrivals: constant rate=10/s, mix: { put: 100% }, calls: { db: { timeout: 300ms, balance: leader, retry: {} } } }
-  db: { kind: database, count: 3, failover: { after: 1s } }
+  db: { kind: database, count: 3, failover: { after: 1s }, deduplicate: true }
 faults:
   - { id: power-loss, at: 1ms, crash: db, for: 2s }
 variants:

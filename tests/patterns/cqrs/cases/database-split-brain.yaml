@@ -4,7 +4,7 @@ run_for: 6s
 system:
   user: { kind: client, arrivals: constant rate=30/s, keys: uniform items=10, mix: { put: 100% },
           calls: { db: { timeout: 200ms, balance: leader, retry: { max_attempts: 10, backoff: 20ms..200ms } } } }
-  db: { kind: database, count: 3, failover: { after: 1s } }
+  db: { kind: database, count: 3, failover: { after: 1s }, deduplicate: true }
 faults:
   - { during: 1s..5s, partition: db-1 <-> db-2 and db-3 }
 variants:

@@ -4,7 +4,7 @@ run_for: 6s
 system:
   user: { kind: client, arrivals: constant rate=15/s, keys: uniform items=10, mix: { get: 40%, put: 30%, add: 30% },
           calls: { db: { timeout: 200ms, balance: leader, retry: { max_attempts: 10, backoff: 20ms..200ms } } } }
-  db: { kind: database, count: 3, commit: synchronous, failover: { after: 400ms }, slots: { failover: true, standbys: false },
+  db: { kind: database, deduplicate: true, count: 3, commit: synchronous, failover: { after: 400ms }, slots: { failover: true, standbys: false },
         log: { keep: 2KiB } }
   capture: { kind: relay, follows: db, publishes_to: news, reads: capture }
   outbox: { kind: relay, follows: db, publishes_to: news, poll: 300ms }

@@ -4,7 +4,7 @@ run_for: 8s
 system:
   user: { kind: client, arrivals: constant rate=40/s, keys: uniform items=20, mix: { put: 50%, add: 50% },
           calls: { store: { timeout: 300ms, balance: leader, retry: { max_attempts: 8, backoff: 50ms..500ms } } } }
-  store: { kind: raft, count: 3 }
+  store: { kind: raft, count: 3, deduplicate: true }
   relay: { kind: relay, follows: store, publishes_to: news }
   news: { kind: broker }
   page: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }

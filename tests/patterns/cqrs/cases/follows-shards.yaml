@@ -6,7 +6,7 @@ system:
           calls: { router: { timeout: 300ms, retry: { max_attempts: 8, backoff: 50ms..500ms } } } }
   router: { kind: shard-router, directory: directory,
             calls: { shard: { timeout: 200ms, deadline: 2s, retry: { max_attempts: 10, backoff: 10ms..100ms } } } }
-  shard: { kind: replica-shard, count: 9, replication_factor: 3, data: accounts, directory: directory }
+  shard: { kind: replica-shard, count: 9, replication_factor: 3, data: accounts, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, members: 2, chunks: 12, items: 0 }
   relay: { kind: relay, follows: shard, publishes_to: news }
   news: { kind: broker, partitions: 3 }

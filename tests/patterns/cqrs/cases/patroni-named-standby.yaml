@@ -7,7 +7,7 @@ system:
     arrivals: closed think=100ms
     mix: { put: 100% }
     calls: { db: { balance: leader, timeout: 300ms, retry: { max_attempts: 1000, backoff: 50ms..50ms } } }
-  db: { kind: database, count: 3, like: patroni, ttl: 8, loop_wait: 2, retry_timeout: 2, synchronous_mode: true }
+  db: { kind: database, count: 3, like: patroni, ttl: 8, loop_wait: 2, retry_timeout: 2, synchronous_mode: true, deduplicate: true }
 variants:
   - { id: named-crashes, set: { faults: [{ at: 5s, crash: db-2 }] } }
   - { id: named-killed, set: { faults: [{ at: 5s, kill: db-2 }] } }

@@ -9,7 +9,7 @@ system:
     keys: uniform items=10
     mix: { get: 50%, put: 50% }
     calls: { db: { timeout: 300ms, balance: leader, retry: { max_attempts: 4 } } }
-  db: { kind: database, count: 3, like: patroni, ttl: 3, loop_wait: 1, retry_timeout: 1, use_slots: false, synchronous_mode: true, synchronous_mode_strict: true }
+  db: { kind: database, count: 3, like: patroni, ttl: 3, loop_wait: 1, retry_timeout: 1, use_slots: false, synchronous_mode: true, synchronous_mode_strict: true, deduplicate: true }
   dcs: { kind: etcd, count: 3, like: etcd-3.5 }
 nemesis: { of: db, during: 2s..25s }
 variants:

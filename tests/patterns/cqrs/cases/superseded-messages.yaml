@@ -3,7 +3,7 @@ title: A view may ignore an overtaken value, but an ignored deposit is lost
 run_for: 4s
 system:
   user: { kind: client, arrivals: constant rate=20/s, keys: uniform items=5, operation: put, calls: { store: { timeout: 500ms } } }
-  store: { kind: service, data: key-value, workers: 8, service_time: 1ms }
+  store: { kind: service, data: key-value, workers: 8, service_time: 1ms, deduplicate: true }
   relay: { kind: relay, follows: store, publishes_to: cloud }
   cloud: { kind: topic }
   bridge: { kind: subscriber, subscribes_to: cloud, workers: 16, service_time: exponential mean=200ms,

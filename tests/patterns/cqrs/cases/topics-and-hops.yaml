@@ -4,10 +4,10 @@ run_for: 6s
 system:
   user: { kind: client, arrivals: constant rate=40/s, keys: uniform items=20, mix: { put: 50%, add: 50% },
           calls: { orders: { timeout: 300ms, retry: { max_attempts: 8, backoff: 50ms..500ms } } } }
-  orders: { kind: service, data: key-value, workers: 8, service_time: 1ms }
+  orders: { kind: service, data: key-value, workers: 8, service_time: 1ms, deduplicate: true }
   clerk: { kind: client, arrivals: constant rate=40/s, keys: uniform items=20, mix: { put: 50%, add: 50% },
           calls: { stock: { timeout: 300ms, retry: { max_attempts: 8, backoff: 50ms..500ms } } } }
-  stock: { kind: service, data: key-value, workers: 8, service_time: 1ms }
+  stock: { kind: service, data: key-value, workers: 8, service_time: 1ms, deduplicate: true }
   order-relay: { kind: relay, follows: orders, publishes_to: news/orders }
   stock-relay: { kind: relay, follows: stock, publishes_to: news/stock }
   news: { kind: broker, topics: 'orders, stock', partitions: 2 }

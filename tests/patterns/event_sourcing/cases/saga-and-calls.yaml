@@ -7,7 +7,7 @@ system:
   journal: { kind: event-store }
   packer: { kind: event-handler, follows: journal, calls: { mail: { timeout: 400ms }, shop: { timeout: 400ms }, copy: { timeout: 400ms } } }
   mail: { kind: service, service_time: 1ms }
-  copy: { kind: service, data: key-value, service_time: 1ms }
+  copy: { kind: service, data: key-value, service_time: 1ms, deduplicate: true }
 faults:
   - { at: 2s, crash: packer, for: 300ms }
 expect:

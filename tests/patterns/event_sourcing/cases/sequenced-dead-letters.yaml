@@ -3,7 +3,7 @@ title: A replayed dead letter overwrites the view, unless later events are parke
 run_for: 19s
 system:
   user: { kind: client, arrivals: burst size=4 rate=2/s every=10s, keys: uniform items=1, mix: { put: 100% }, calls: { orders: { timeout: 1s } } }
-  orders: { kind: service, data: key-value, data_audit: true }
+  orders: { kind: service, data: key-value, data_audit: true, deduplicate: true }
   projector:
     kind: event-handler
     follows: orders
@@ -11,7 +11,7 @@ system:
     max_attempts: 2
     retry_backoff: 10ms..10ms
     calls: { view: { timeout: 200ms } }
-  view: { kind: service, data: key-value, data_audit: true }
+  view: { kind: service, data: key-value, data_audit: true, deduplicate: true }
 faults:
   - { during: 10s..10300ms, outage: view }
   - { id: replay, at: 14s, replay-parked: projector }

@@ -7,7 +7,7 @@ run_for: 2s
 system:
   client: { kind: client, arrivals: constant rate=30/s, mix: { put: 100% }, calls: { proxy: { timeout: 100ms } } }
   proxy: { kind: ambassador, count: 2, calls: { server: { timeout: 1s, balance: leader, retry: {} } } }
-  server: { kind: raft, count: 1 }
+  server: { kind: raft, count: 1, deduplicate: true }
 faults:
   - { at: 400ms, pause: proxy, for: 900ms }
 expect:

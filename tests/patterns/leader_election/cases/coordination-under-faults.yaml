@@ -3,7 +3,7 @@ title: Watchers converge and plain keys stay linearizable across snapshots, comp
 run_for: 40s
 network: { preset: lan, stream: { retransmit_limit: 400ms } }
 system:
-  store: { kind: etcd, count: 3, snapshot_after: 20, trailing_logs: 0, heartbeat: 100ms }
+  store: { kind: etcd, count: 3, snapshot_after: 20, trailing_logs: 0, heartbeat: 100ms, deduplicate: true }
   writer:
     kind: kv-client
     arrivals: poisson rate=10/s

@@ -11,7 +11,7 @@ system:
     keys: uniform items=3
     mix: { get: 50%, put: 50% }
     calls: { server: { timeout: 200ms, balance: leader, retry: { max_attempts: 5, backoff: 10ms..100ms } } }
-  server: { kind: raft, count: 3, transport: datagram }
+  server: { kind: raft, count: 3, transport: datagram, deduplicate: true }
 faults:
   - { at: 7.257353s, pause: server-3, for: 18s }
   - { at: 10.29176s, pause: server-2, for: 15s }

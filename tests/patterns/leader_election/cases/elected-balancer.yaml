@@ -5,7 +5,7 @@ system:
   etcd: { kind: etcd }
   user: { kind: client, arrivals: poisson rate=200/s, keys: increasing, mix: { put: 100% }, calls: { router: { timeout: 2s } } }
   router: { kind: shard-router, directory: directory, calls: { shard: { deadline: 2s, timeout: 500ms, retry: { max_attempts: 10 } } } }
-  shard: { kind: shard, count: 3, directory: directory, copy: { speed: 1Gbit/s } }
+  shard: { kind: shard, count: 3, directory: directory, copy: { speed: 1Gbit/s }, deduplicate: true }
   balancer: { kind: shard-balancer, count: 3, directory: directory, every: 500ms, election: { coordinator: etcd, lease_duration: 2s } }
   directory: { kind: shard-directory, shards: shard, placement: ranges, chunks: 3, span: 9000, items: 3000, value_size: 20KiB, range_max: 2MiB, balancer: others }
 faults:

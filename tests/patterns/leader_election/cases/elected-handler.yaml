@@ -13,7 +13,7 @@ system:
     service_time: 20ms
     election: { coordinator: zookeeper, lease_duration: 2s }
     calls: { totals: { timeout: 300ms, operation: add } }
-  totals: { kind: service, data: key-value, service_time: 1ms }
+  totals: { kind: service, data: key-value, service_time: 1ms, deduplicate: true }
 faults:
   - { id: gc, at: 4.01s, pause: leader of handler, for: 4s }
   - { at: 12s, stop: leader of handler, for: 1s }

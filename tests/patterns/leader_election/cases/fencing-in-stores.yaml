@@ -10,16 +10,16 @@ system:
     service_time: 600ms
     election: { coordinator: etcd, lease_duration: 3s, fencing: true }
     calls: { plain: { timeout: 200ms, retry: { max_attempts: 5 } } }
-  plain: { kind: service, data: key-value }
+  plain: { kind: service, data: key-value, deduplicate: true }
   raft: { kind: raft, count: 3, snapshot_after: 2 }
   zookeeper: { kind: zookeeper }
   proxy: { kind: ambassador, calls: { behind: { timeout: 200ms } } }
-  behind: { kind: service, data: key-value }
+  behind: { kind: service, data: key-value, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, chunks: 4, items: 0 }
-  shard: { kind: shard, count: 2, directory: directory }
+  shard: { kind: shard, count: 2, directory: directory, deduplicate: true }
   router: { kind: shard-router, directory: directory, calls: { shard: { timeout: 200ms, retry: {} } } }
   replica-directory: { kind: shard-directory, shards: replica, chunks: 4, items: 0 }
-  replica: { kind: replica-shard, count: 3, directory: replica-directory }
+  replica: { kind: replica-shard, count: 3, directory: replica-directory, deduplicate: true }
   replica-router: { kind: shard-router, directory: replica-directory, calls: { replica: { timeout: 200ms, retry: {} } } }
 faults:
   - { at: 3.45s, pause: leader of worker, for: 6s }

@@ -10,7 +10,7 @@ system:
     mix: { get: 30%, deposit: 70% }
     value: 10
     calls: { store: { timeout: 100ms, deadline: 200ms, balance: leader, retry: { max_attempts: 20, backoff: 5ms..20ms } } }
-  store: { kind: raft, count: 3, data: accounts, election_timeout: 500ms..800ms }
+  store: { kind: raft, count: 3, data: accounts, election_timeout: 500ms..800ms, deduplicate: true }
 faults:
   - { id: stop, at: 3s, stop: leader of store, for: 1s }
 expect:

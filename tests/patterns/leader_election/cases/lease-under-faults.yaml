@@ -10,7 +10,7 @@ system:
     service_time: 300ms
     election: { coordinator: coordinator, lease_duration: 2s }
     calls: { store: { timeout: 200ms, retry: { max_attempts: 3 } } }
-  store: { kind: service, data: key-value, service_time: 1ms }
+  store: { kind: service, data: key-value, service_time: 1ms, deduplicate: true }
 nemesis: { during: 1s..20s, of: [worker, coordinator], rate: 40/min, lasts: 1s..4s, leaders: 70%, kinds: [crash, pause, partition, loss] }
 variants:
   - { id: etcd, title: etcd, set: {} }

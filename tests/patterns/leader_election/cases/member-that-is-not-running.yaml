@@ -2,7 +2,7 @@ orrery: 1
 title: A voter that never starts costs the quorum, and a learner does not
 run_for: 4s
 system:
-  server: { kind: raft, count: 2, initial_members: 1 }
+  server: { kind: raft, count: 2, initial_members: 1, deduplicate: true }
   client: { kind: kv-client, arrivals: constant rate=20/s, mix: { put: 100% },
             calls: { server: { timeout: 200ms, retry: { max_attempts: 5 } } } }
 faults:

@@ -2,7 +2,7 @@ orrery: 1
 title: A connected majority must commit although a partition is in force
 run_for: 9s
 system:
-  server: { kind: raft, count: 5, pre_vote: true, heartbeat: 100ms }
+  server: { kind: raft, count: 5, pre_vote: true, heartbeat: 100ms, deduplicate: true }
   client: { kind: kv-client, arrivals: constant rate=5/s, mix: { put: 100% },
             calls: { server: { timeout: 200ms, retry: { max_attempts: 5 } } } }
 faults:

@@ -13,7 +13,7 @@ system:
     session: 1s
     heartbeat: 200ms
     calls: { store: { operation: add, timeout: 200ms, balance: leader, retry: { max_attempts: 20, backoff: 10ms..50ms } } }
-  store: { kind: raft, count: 3, snapshot_after: 20 }
+  store: { kind: raft, count: 3, snapshot_after: 20, deduplicate: true }
 faults:
   - { at: 1800ms, kill: leader of store, for: 500ms }
   - { at: 2s, kill: worker-1 }

@@ -2,7 +2,7 @@ orrery: 1
 title: A leader whose loop waits for a slow disk is replaced
 run_for: 4s
 system:
-  server: { kind: raft, count: 3, pre_vote: true, check_quorum: true, disk: { sync: 2ms } }
+  server: { kind: raft, count: 3, pre_vote: true, check_quorum: true, disk: { sync: 2ms }, deduplicate: true }
   client: { kind: kv-client, arrivals: constant rate=20/s, mix: { put: 100% },
             calls: { server: { timeout: 200ms, retry: { max_attempts: 5 } } } }
 faults:

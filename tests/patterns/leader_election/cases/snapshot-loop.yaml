@@ -5,7 +5,7 @@ network:
   zones: { near: {}, far: {} }
   links: [{ between: near <-> far, latency: 2ms, bandwidth: 8Mbit/s }]
 system:
-  server: { kind: raft, count: 3, on: [near, near, far], pre_vote: true, snapshot_after: 20, bytes_per_key: 100KiB }
+  server: { kind: raft, count: 3, on: [near, near, far], pre_vote: true, snapshot_after: 20, bytes_per_key: 100KiB, deduplicate: true }
   client: { kind: kv-client, arrivals: constant rate=40/s, mix: { put: 100% }, on: [near], keys: uniform items=10,
             calls: { server: { timeout: 200ms, retry: { max_attempts: 5 } } } }
 faults:

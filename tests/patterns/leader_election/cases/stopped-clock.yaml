@@ -2,7 +2,7 @@ orrery: 1
 title: A leader whose clock stops with its machine serves a stale read under its lease
 run_for: 2500ms
 system:
-  server: { kind: raft, count: 3, heartbeat: 20ms, pre_vote: true, check_quorum: true, reads: lease }
+  server: { kind: raft, count: 3, heartbeat: 20ms, pre_vote: true, check_quorum: true, reads: lease, deduplicate: true }
   reader: { kind: kv-client, count: 2, arrivals: constant rate=50/s, keys: uniform items=1, mix: { get: 100% },
             calls: { server: { timeout: 2s } } }
   writer: { kind: kv-client, arrivals: constant rate=50/s, keys: uniform items=1, mix: { put: 100% },

@@ -7,7 +7,7 @@ system:
     kind: service
     workers: 16
     calls: { store: { times: 2, timeout: 100ms, balance: leader, retry: { max_attempts: 20, backoff: 10ms..50ms } } }
-  store: { kind: raft, count: 3 }
+  store: { kind: raft, count: 3, deduplicate: true }
 faults:
   - { at: 2s, kill: leader of store, for: 500ms }
 expect:

@@ -6,7 +6,7 @@ system:
     kind: row-writer
     count: 5
     calls: { store: { timeout: 200ms, retry: { max_attempts: 50, backoff: 20ms..100ms } } }
-  store: { kind: raft, count: 3 }
+  store: { kind: raft, count: 3, deduplicate: true }
 faults:
   - { at: 10ms, kill: store-1 }
 expect:

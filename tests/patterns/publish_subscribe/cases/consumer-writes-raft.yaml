@@ -13,7 +13,7 @@ system:
     session: 1s
     heartbeat: 200ms
     calls: { store: { timeout: 200ms, deadline: 2s, balance: leader, retry: { max_attempts: 10, backoff: 20ms..100ms } } }
-  store: { kind: raft, count: 3 }
+  store: { kind: raft, count: 3, deduplicate: true }
   reader:
     kind: client
     arrivals: poisson rate=40/s

@@ -3,7 +3,7 @@ title: Readers find new partitions and recover from broker restarts
 run_for: 16s
 system:
   user: { kind: client, arrivals: poisson rate=20/s, keys: uniform items=20, mix: { put: 100% }, calls: { orders: { timeout: 500ms, deadline: 3s, retry: { max_attempts: 5, backoff: 20ms..200ms } } } }
-  orders: { kind: service, data: key-value, workers: 4, service_time: 1ms }
+  orders: { kind: service, data: key-value, workers: 4, service_time: 1ms, deduplicate: true }
   to-kafka: { kind: relay, follows: orders, publishes_to: news, reads: capture }
   to-cloud: { kind: relay, follows: orders, publishes_to: alerts, reads: capture }
   news: { kind: broker, partitions: 2 }

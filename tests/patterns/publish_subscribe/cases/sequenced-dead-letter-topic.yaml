@@ -3,7 +3,7 @@ title: A consumer sends the later messages of a key after its dead letter
 run_for: 19s
 system:
   user: { kind: client, arrivals: burst size=4 rate=2/s every=10s, keys: uniform items=1, mix: { put: 100% }, calls: { orders: { timeout: 1s } } }
-  orders: { kind: service, data: key-value, data_audit: true }
+  orders: { kind: service, data: key-value, data_audit: true, deduplicate: true }
   relay: { kind: relay, follows: orders, publishes_to: bus, reads: capture }
   bus: { kind: broker, partitions: 1, initial_delay: 100ms }
   letters: { kind: broker }
@@ -20,7 +20,7 @@ system:
     retry_backoff: 10ms..10ms
     calls: { view: { timeout: 200ms } }
   repair: { kind: event-handler, subscribes_to: letters, calls: { view: { timeout: 200ms } } }
-  view: { kind: service, data: key-value, data_audit: true }
+  view: { kind: service, data: key-value, data_audit: true, deduplicate: true }
 faults:
   - { during: 10s..10300ms, outage: view }
   - { at: 14s, start: repair }

@@ -6,7 +6,7 @@ system:
   news: { kind: topic }
   copier: { kind: subscriber, subscribes_to: news, ordering: true, workers: 3, retry_backoff: 100ms..100ms, calls: { copy: { timeout: 200ms } } }
   parker: { kind: subscriber, subscribes_to: news, ordering: true, retry_backoff: 300ms..300ms, max_attempts: 3, dead_letters_to: letters, calls: { mail: { timeout: 200ms } } }
-  copy: { kind: service, data: key-value, workers: 4, service_time: 1ms }
+  copy: { kind: service, data: key-value, workers: 4, service_time: 1ms, deduplicate: true }
   mail: { kind: service, workers: 4, service_time: 1ms }
   letters: { kind: topic }
   clerk: { kind: subscriber, subscribes_to: letters }

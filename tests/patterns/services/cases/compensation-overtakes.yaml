@@ -13,8 +13,8 @@ system:
     calls: { car: { timeout: 1s }, hotel: { timeout: 5s } }
     handles:
       book: { steps: [{ call: car, operation: put, undo: delete }, { call: hotel, operation: put, undo: delete }] }
-  car: { kind: database }
-  hotel: { kind: service, data: key-value, workers: 8, handles: { put: { service_time: 10s } } }
+  car: { kind: database, deduplicate: true }
+  hotel: { kind: service, data: key-value, workers: 8, handles: { put: { service_time: 10s } }, deduplicate: true }
 variants:
   - { id: incident }
   - { id: cure, set: { system.hotel.remembers_undo: true } }

@@ -9,7 +9,7 @@ system:
     calls: { bank: { timeout: 500ms, idempotent: false, retry: { non_idempotent: always } } }
     handles:
       pay: { steps: [{ call: bank, operation: withdraw, undo: deposit }] }
-  bank: { kind: database, data: accounts, initial_balance: 10 }
+  bank: { kind: database, data: accounts, initial_balance: 10, deduplicate: true }
 faults:
   - { during: 5s..5100ms, delay: bank -> shop, by: 700ms }
 expect:

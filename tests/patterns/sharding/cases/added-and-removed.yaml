@@ -13,7 +13,7 @@ system:
     kind: shard-router
     directory: directory
     calls: { shard: { deadline: 2s, timeout: 300ms, retry: { max_attempts: 10, backoff: 10ms..100ms, jitter: full } } }
-  shard: { kind: shard, count: 4, copy: { speed: 100Mbit/s }, directory: directory }
+  shard: { kind: shard, count: 4, copy: { speed: 100Mbit/s }, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, members: 3, placement: slots, pieces: 12, items: 300, value_size: 50KiB }
 faults:
   - { at: 2s, add-shard: shard-4 }

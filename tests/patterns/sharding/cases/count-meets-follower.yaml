@@ -13,7 +13,7 @@ system:
     kind: shard-router
     directory: directory
     calls: { shard: { deadline: 2s, timeout: 300ms, retry: { max_attempts: 10, backoff: 10ms..100ms, jitter: full } } }
-  shard: { kind: replica-shard, count: 9, copy: { batch: 256KiB, pause: 50ms }, directory: directory }
+  shard: { kind: replica-shard, count: 9, copy: { batch: 256KiB, pause: 50ms }, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, members: 3, placement: slots, pieces: 12, items: 300, value_size: 50KiB }
 faults:
   - { at: 2s, crash: leader of shard, for: 1s }

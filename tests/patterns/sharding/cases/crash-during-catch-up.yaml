@@ -14,7 +14,7 @@ system:
     directory: directory
     calls: { shard: { timeout: 200ms, retry: { max_attempts: 50, backoff: 10ms..50ms } } }
   directory: { kind: shard-directory, shards: shard, members: 1, placement: slots, chunks: 2, items: 0 }
-  shard: { kind: shard, count: 2, directory: directory, data: accounts }
+  shard: { kind: shard, count: 2, directory: directory, data: accounts, deduplicate: true }
 faults:
   - { at: 1s, add-shard: shard-2 }
   - { at: 1s, stall: shard-2, for: 200ms }

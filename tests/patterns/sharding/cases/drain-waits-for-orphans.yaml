@@ -5,7 +5,7 @@ run_for: 1000s
 system:
   user: { kind: client, arrivals: poisson rate=0.5/s, keys: uniform items=3000, mix: { get: 50%, put: 50% }, calls: { router: { timeout: 5s } } }
   router: { kind: shard-router, directory: directory, calls: { shard: { timeout: 2s, retry: { max_attempts: 10 } } } }
-  shard: { kind: shard, count: 3, directory: directory }
+  shard: { kind: shard, count: 3, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, placement: ranges, members: 2, chunks: 2, items: 3000, value_size: 10KiB, range_max: 1MiB, balancer: others }
   balancer: { kind: shard-balancer, directory: directory }
 faults:

@@ -4,7 +4,7 @@ run_for: 40s
 system:
   user: { kind: client, arrivals: poisson rate=20/s, keys: uniform items=300, mix: { get: 50%, put: 50% }, calls: { router: { timeout: 5s } } }
   router: { kind: shard-router, directory: directory, calls: { shard: { timeout: 2s, retry: { max_attempts: 10 } } } }
-  shard: { kind: shard, count: 2, directory: directory }
+  shard: { kind: shard, count: 2, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, placement: ranges, chunks: 2, items: 300, range_max: 1MiB }
 faults:
   - { at: 2s, move-range: shard-2, key: 10 }

@@ -13,7 +13,7 @@ system:
     kind: shard-router
     directory: directory
     calls: { shard: { deadline: 2s, timeout: 300ms, retry: { max_attempts: 10, backoff: 10ms..100ms, jitter: full } } }
-  shard: { kind: shard, delete_after: 2s, count: 5, copy: { batch: 256KiB, pause: 100ms }, directory: directory }
+  shard: { kind: shard, delete_after: 2s, count: 5, copy: { batch: 256KiB, pause: 100ms }, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, members: 4, placement: slots, pieces: 12, items: 300, value_size: 50KiB }
 faults:
   - { at: 1s, crash: directory, for: 2s }

@@ -9,7 +9,7 @@ system:
     kind: shard-router
     directory: directory
     calls: { shard: { timeout: 200ms, deadline: 1s, retry: { max_attempts: 20, backoff: 10ms..50ms } } }
-  shard: { kind: shard, count: 3, directory: directory, delete_after: 10ms }
+  shard: { kind: shard, count: 3, directory: directory, delete_after: 10ms, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, members: 2, placement: slots, chunks: 6, items: 0 }
 faults:
   - { at: 1500ms, add-shard: shard-3 }

@@ -7,7 +7,7 @@ system:
     kind: shard-router
     directory: directory
     calls: { shard: { deadline: 1s, timeout: 200ms, retry: { max_attempts: 20, backoff: 5ms..50ms } } }
-  shard: { kind: shard, count: 3, directory: directory, hand_over: redis, node_timeout: 1s, data: accounts }
+  shard: { kind: shard, count: 3, directory: directory, hand_over: redis, node_timeout: 1s, data: accounts, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, members: 2, placement: slots, chunks: 12, items: 0 }
 faults:
   - { at: 500ms, add-shard: shard-3 }

@@ -15,6 +15,7 @@ system:
     calls: { shard: { deadline: 2s, timeout: 300ms, retry: { max_attempts: 10, backoff: 10ms..100ms, jitter: full } } }
   shard:
     kind: shard
+    deduplicate: true
     replicas: 3
     hand_over: redis
     node_timeout: 1s

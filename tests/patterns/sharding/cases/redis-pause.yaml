@@ -16,6 +16,7 @@ system:
   shard:
     kind: shard
     count: 8
+    deduplicate: true
     replicas: 2
     hand_over: redis
     node_timeout: 1s

@@ -4,7 +4,7 @@ run_for: 12s
 system:
   user: { kind: client, arrivals: poisson rate=100/s, mix: { get: 50%, put: 50% }, calls: { router: { timeout: 2s } } }
   router: { kind: shard-router, directory: directory, calls: { shard: { timeout: 300ms, retry: { max_attempts: 4 } } } }
-  shard: { kind: shard, count: 8, replication_factor: 2, hand_over: redis, node_timeout: 1s, directory: directory, copy: { batch: 64KiB, pause: 20ms } }
+  shard: { kind: shard, count: 8, replication_factor: 2, hand_over: redis, node_timeout: 1s, directory: directory, copy: { batch: 64KiB, pause: 20ms }, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, placement: slots, chunks: 16, members: 3 }
 faults:
   - { at: 1s, add-shard: shard-7 }

@@ -4,7 +4,7 @@ run_for: 25s
 system:
   user: { kind: client, arrivals: poisson rate=10/s, mix: { get: 50%, put: 50% }, calls: { router: { timeout: 2s } } }
   router: { kind: shard-router, directory: directory, calls: { shard: { timeout: 200ms, retry: { max_attempts: 3 } } } }
-  shard: { kind: shard, count: 6, replication_factor: 2, hand_over: redis, node_timeout: 2s, directory: directory }
+  shard: { kind: shard, count: 6, replication_factor: 2, hand_over: redis, node_timeout: 2s, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, placement: slots, chunks: 12 }
 faults:
   - { at: 1s, crash: shard-1 }

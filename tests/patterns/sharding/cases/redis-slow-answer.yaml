@@ -16,6 +16,7 @@ system:
   shard:
     kind: shard
     count: 3
+    deduplicate: true
     replicas: 1
     hand_over: redis
     node_timeout: 15s

@@ -13,7 +13,7 @@ system:
     kind: shard-router
     directory: directory
     calls: { shard: { deadline: 2s, timeout: 300ms, retry: { max_attempts: 10, backoff: 10ms..100ms, jitter: full } } }
-  shard: { kind: shard, count: 4, copy: { pause: 500ms }, directory: directory, delete_after: 3s }
+  shard: { kind: shard, count: 4, copy: { pause: 500ms }, directory: directory, delete_after: 3s, deduplicate: true }
   directory:
     kind: shard-directory
     shards: shard

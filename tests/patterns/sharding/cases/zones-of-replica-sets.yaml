@@ -18,6 +18,7 @@ system:
   shard:
     kind: replica-shard
     count: 6
+    deduplicate: true
     replication_factor: 3
     on: [us-east, us-east, us-east, eu-west, eu-west, eu-west]
     directory: directory

@@ -12,7 +12,7 @@ system:
     kind: shard-router
     directory: directory
     calls: { shard: { deadline: 2s, timeout: 300ms, retry: { max_attempts: 10, backoff: 10ms..100ms } } }
-  shard: { kind: shard, count: 4, directory: directory }
+  shard: { kind: shard, count: 4, directory: directory, deduplicate: true }
   directory:
     kind: shard-directory
     shards: shard

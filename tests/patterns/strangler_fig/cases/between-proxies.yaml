@@ -24,9 +24,9 @@ system:
     plan: 50%, primary
     guards: { good: 2, requests: 5, errors: 20% }
   proxy: { kind: ambassador, calls: { old: { timeout: 300ms } } }
-  old: { kind: service, data: key-value, workers: 8, service_time: 1ms }
+  old: { kind: service, data: key-value, workers: 8, service_time: 1ms, deduplicate: true }
   new: { kind: service, workers: 8, service_time: 1ms, calls: { database: { timeout: 300ms } } }
-  database: { kind: service, data: key-value, workers: 8, service_time: 1ms }
+  database: { kind: service, data: key-value, workers: 8, service_time: 1ms, deduplicate: true }
 faults:
   - { at: 5s, set-route: migration, route: new, state: legacy }
 expect:

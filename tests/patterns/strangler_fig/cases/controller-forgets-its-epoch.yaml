@@ -20,8 +20,8 @@ system:
     plan: "25%, 50%, 75%, primary"
     guards: { good: 2, requests: 5, errors: 10% }
   capture: { kind: change-capture, lag: 10ms, calls: { shop: { timeout: 100ms }, cart: { timeout: 100ms } } }
-  shop: { kind: service, data: key-value, workers: 16, service_time: 3ms }
-  cart: { kind: service, data: key-value, workers: 16, service_time: 2ms }
+  shop: { kind: service, data: key-value, workers: 16, service_time: 3ms, deduplicate: true }
+  cart: { kind: service, data: key-value, workers: 16, service_time: 2ms, deduplicate: true }
 faults:
   - { at: 138.605ms, delay: capture <-> shop, by: 550ms, for: 5.8ms }
   - { at: 142.054ms, crash: shop-1, for: 1.1ms }

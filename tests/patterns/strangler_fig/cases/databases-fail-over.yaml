@@ -12,8 +12,8 @@ system:
       new: { timeout: 200ms, deadline: 2s, balance: leader, retry: { max_attempts: 15, backoff: 20ms..200ms } }
   capture: { kind: change-capture, calls: *systems }
   migration: { kind: migration, interval: 500ms, plan: '50%, primary', guards: { good: 8, requests: 3, errors: 50% } }
-  old: { kind: database, count: 3, commit: synchronous, failover: { after: 500ms } }
-  new: { kind: database, count: 3, commit: synchronous, failover: { after: 500ms } }
+  old: { kind: database, count: 3, commit: synchronous, failover: { after: 500ms }, deduplicate: true }
+  new: { kind: database, count: 3, commit: synchronous, failover: { after: 500ms }, deduplicate: true }
 faults:
   - { at: 1500ms, crash: primary of old, for: 2s }
   - { at: 3s, switchover: primary of new }

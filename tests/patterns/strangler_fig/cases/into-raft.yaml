@@ -22,8 +22,8 @@ system:
     interval: 500ms
     plan: 50%, primary
     guards: { good: 2, requests: 5, errors: 20% }
-  old: { kind: service, data: key-value, workers: 8, service_time: 1ms }
-  store: { kind: raft, count: 3 }
+  old: { kind: service, data: key-value, workers: 8, service_time: 1ms, deduplicate: true }
+  store: { kind: raft, count: 3, deduplicate: true }
 faults:
   - { at: 5s, set-route: migration, route: store, state: legacy }
 expect:

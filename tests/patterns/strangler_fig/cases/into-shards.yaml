@@ -22,12 +22,12 @@ system:
     interval: 500ms
     plan: 50%, primary
     guards: { good: 2, requests: 5, errors: 20% }
-  old: { kind: service, data: key-value, workers: 8, service_time: 1ms }
+  old: { kind: service, data: key-value, workers: 8, service_time: 1ms, deduplicate: true }
   router:
     kind: shard-router
     directory: directory
     calls: { shard: { timeout: 200ms, deadline: 1s, retry: { max_attempts: 10, backoff: 10ms..100ms } } }
-  shard: { kind: shard, count: 3, directory: directory }
+  shard: { kind: shard, count: 3, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, members: 2, pieces: 12, items: 0 }
 faults:
   - { at: 5s, set-route: migration, route: router, state: legacy }

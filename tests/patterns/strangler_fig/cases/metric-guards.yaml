@@ -16,8 +16,8 @@ system:
     interval: 500ms
     plan: 50%, primary
     guards: { good: 4, requests: 3, metrics: 'max replication_lag of new <= 200ms, success_rate of user > 90%' }
-  old: { kind: service, data: key-value, workers: 8, service_time: 1ms }
-  new: { kind: database, count: 3 }
+  old: { kind: service, data: key-value, workers: 8, service_time: 1ms, deduplicate: true }
+  new: { kind: database, count: 3, deduplicate: true }
 faults:
   - { during: 1200ms..4s, pause: new-3 }
 variants:

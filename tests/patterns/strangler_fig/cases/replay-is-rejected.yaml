@@ -8,8 +8,8 @@ system:
   facade: { kind: facade, captures: capture, calls: { old: { timeout: 300ms }, new: { timeout: 300ms } } }
   migration: { kind: migration, facades: facade, plan: 50%, guards: { requests: 5 } }
   capture: { kind: change-capture, lag: 200ms, calls: { old: { timeout: 300ms }, new: { timeout: 300ms } } }
-  old: { kind: service, data: key-value, workers: 8 }
-  new: { kind: service, data: key-value, workers: 8 }
+  old: { kind: service, data: key-value, workers: 8, deduplicate: true }
+  new: { kind: service, data: key-value, workers: 8, deduplicate: true }
 variants:
   - { id: fallback, title: Fallback, set: { system.capture.calls.new.fallback: {} } }
   - { id: retries, title: Many retries, set: { system.capture.calls.new.retry: { max_attempts: 50 } } }

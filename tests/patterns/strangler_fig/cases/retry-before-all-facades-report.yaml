@@ -4,8 +4,8 @@ run_for: 8s
 system:
   migration: { kind: migration, plan: primary, interval: 1s, retry_after: 1ms }
   facade: { kind: facade, count: 2, captures: capture, calls: { old: { timeout: 300ms }, new: { timeout: 300ms } } }
-  old: { kind: service, data: key-value }
-  new: { kind: service, data: key-value }
+  old: { kind: service, data: key-value, deduplicate: true }
+  new: { kind: service, data: key-value, deduplicate: true }
   capture: { kind: change-capture, calls: { old: { timeout: 300ms }, new: { timeout: 300ms } } }
   user: { kind: client, arrivals: constant rate=20/s, mix: { put: 100% }, calls: { facade: { timeout: 100ms } } }
 faults:

@@ -27,9 +27,9 @@ system:
     kind: shard-router
     directory: directory
     calls: { shard: { timeout: 200ms, deadline: 1s, retry: { max_attempts: 10, backoff: 10ms..100ms } } }
-  shard: { kind: shard, count: 3, directory: directory }
+  shard: { kind: shard, count: 3, directory: directory, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, members: 2, pieces: 12, items: 0 }
-  store: { kind: raft, count: 3 }
+  store: { kind: raft, count: 3, deduplicate: true }
 nemesis: { profile: hostile, during: 500ms..5s, of: facade and migration and capture and router and shard and store, rate: 200/min, lasts: 20ms..400ms }
 expect:
   - { invariants: all }

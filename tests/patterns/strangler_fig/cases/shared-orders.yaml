@@ -29,7 +29,7 @@ system:
     kind: shard-router
     directory: directory
     calls: { shard: { timeout: 100ms, retry: { max_attempts: 3, backoff: 10ms..50ms } } }
-  shard: { kind: shard, count: 2, directory: directory, data: orders }
+  shard: { kind: shard, count: 2, directory: directory, data: orders, deduplicate: true }
   directory: { kind: shard-directory, shards: shard, pieces: 4, items: 0 }
   news: { kind: broker, partitions: 2, initial_delay: 100ms }
   worker: { kind: consumer, subscribes_to: news, start_from: earliest }
