@@ -52,15 +52,15 @@ const std::vector<NemesisProfile>& profiles() {
         {"duplicate", "2%"},
         {"reorder", "5%"}}},
       {"rough",
-       "Moderate faults, including crashes, network partitions, disk stalls and clock errors",
+       "Moderate faults, including crashes, kills, stops, network partitions, disk stalls and clock errors",
        {"crash", "pause", "slow", "stall", "skew", "drift", "isolate", "partition", "loss", "delay", "duplicate",
-        "reorder", "bandwidth"},
+        "reorder", "bandwidth", "kill", "stop"},
        {}},
       {"hostile",
        "Frequent, severe and overlapping faults that often target the leader. Data that was flushed to disk still "
        "survives crashes",
        {"crash", "pause", "slow", "stall", "skew", "drift", "isolate", "bridge", "partition", "loss", "delay",
-        "duplicate", "reorder", "bandwidth"},
+        "duplicate", "reorder", "bandwidth", "kill", "stop"},
        {{"rate", "60/min"},
         {"lasts", "100ms..5s"},
         {"leaders", "50%"},
@@ -85,12 +85,7 @@ const NemesisProfile* find_nemesis_profile(std::string_view name) {
   return nullptr;
 }
 
-std::vector<std::string_view> nemesis_kinds() {
-  // No profile has these two, so that a released scenario draws the same faults at each seed.
-  std::vector<std::string_view> kinds = find_nemesis_profile("hostile")->kinds;
-  kinds.insert(kinds.end(), {"kill", "stop"});
-  return kinds;
-}
+std::vector<std::string_view> nemesis_kinds() { return find_nemesis_profile("hostile")->kinds; }
 
 bool is_nemesis_id(std::string_view id) {
   if (!id.starts_with(kNemesisId)) return false;
