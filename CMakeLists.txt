@@ -1,4 +1,5 @@
-cmake_minimum_required(VERSION 3.25)
+# The policies are those of CMake 4.4. The lower bound is Debian 12's CMake, with which ./orrery sets up a fresh system.
+cmake_minimum_required(VERSION 3.25...4.4)
 project(orrery VERSION 0.6.0 LANGUAGES CXX)
 
 option(ORRERY_TESTS "Build the tests (needs Catch2 and RapidCheck)" OFF)
@@ -7,7 +8,13 @@ option(ORRERY_BENCH "Build the benchmarks (needs Google Benchmark)" OFF)
 option(ORRERY_FUZZ "Link the fuzzers with libFuzzer (needs clang and the flags of the preset fuzz)" OFF)
 option(ORRERY_GUI "Build the window (needs Qt 6)" OFF)
 
-set(CMAKE_CXX_STANDARD 20)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "Orrery needs GCC 16 or Clang 19, but ${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}. "
+                      "Delete ${PROJECT_BINARY_DIR}, and set CXX to another compiler.")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and the scan would prevent unity builds
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -61,6 +68,9 @@ else()
   find_package(tl-expected REQUIRED)
   find_package(Boost REQUIRED)
   find_package(SQLite3 REQUIRED)
+  if(NOT TARGET SQLite3::SQLite3)
+    add_library(SQLite3::SQLite3 ALIAS SQLite::SQLite3)  # its name in Debian's CMake
+  endif()
   find_package(ZLIB REQUIRED)
   # libcsv has neither a CMake package nor a pkg-config file.
   find_path(LIBCSV_INCLUDE_DIR csv.h REQUIRED)

@@ -27,8 +27,9 @@ ESLINT = ["env", "NODE_PATH=/usr/share/nodejs", "eslint", "--no-eslintrc", "--no
 # Version 22 does not analyse system headers, so it takes less than half as long.
 TIDY = shutil.which("clang-tidy-22") or "clang-tidy-19"
 NPM = ROOT / "build/npm/node_modules"
-TSC = ["tsc", "--allowJs", "--checkJs", "--noEmit", "--strict", "--target", "es2020", "--skipLibCheck",
-       "--moduleResolution", "node", "--baseUrl", str(NPM), "--typeRoots", str(NPM / "@types"), "--types", "node"]
+TSC_OPTIONS = {"allowJs": True, "checkJs": True, "noEmit": True, "strict": True, "skipLibCheck": True,
+               "target": "es2020", "module": "preserve", "paths": {"*": [f"{NPM}/*"]},
+               "typeRoots": [f"{NPM}/@types"], "types": ["node"]}
 
 Command = list[str]
 
@@ -128,10 +129,12 @@ def commands_for(files: list[Path], build: Path, scratch: Path) -> list[Command]
         ("python", files, ["flake8", "--max-line-length=120"]),
         ("python", sources, mypy),
         ("node", files, ESLINT),
-        ("node", sources, TSC),
     ]:
         if chosen := [str(path) for path in candidates if language_of(path) == language]:
             commands.append(tool + chosen)
+    if scripts := [str(path.resolve()) for path in sources if language_of(path) == "node"]:
+        (scratch / "tsconfig.json").write_text(json.dumps({"compilerOptions": TSC_OPTIONS, "files": scripts}))
+        commands.append([f"{NPM}/.bin/tsc", "--project", str(scratch)])
     return commands
 
 

@@ -8,9 +8,11 @@ else()
 endif()
 find_package(rapidcheck REQUIRED)
 include(Catch)
-# The system's interpreter is preferred, because a version manager's `python3` starts ten times as slowly.
-find_program(Python3_EXECUTABLE python3 HINTS /usr/bin)
-find_package(Python3 3.9 REQUIRED)
+set(Python3_EXECUTABLE ${PROJECT_SOURCE_DIR}/build/python/bin/python3)
+if(NOT EXISTS ${Python3_EXECUTABLE})
+  message(FATAL_ERROR "The tests need the Python environment that `./orrery setup` installs in build/python.")
+endif()
+find_package(Python3 3.11...<4 REQUIRED)
 
 # Tests are compiled more often than they run, so they are not optimised. What they test is optimised as for users.
 add_library(orrery_test_support INTERFACE)

@@ -197,7 +197,6 @@ test_command() {
   [[ -z ${ORRERY_CI:-}${ORRERY_ALL:-} ]] || need_packages ci
   # A plain run tests the book only if there is one, so it does not need MkDocs.
   [[ -z ${ORRERY_CI:-}${ORRERY_ALL:-} && ! -d $root/build/manual ]] || try_to_build_manual
-  [[ -z ${ORRERY_CI:-}${ORRERY_ALL:-} && $folder != python ]] || need_packages python-test
   for package in nginx busybox-static; do unpack_package "$package"; done
   build "${folder:+tests/$folder/}all" "${sources[@]}" gui tests scenarios
   if [[ -z $folder${ORRERY_ALL:-}${ORRERY_UPDATE_GOLDENS:-} ]] && (($# == 0)); then
@@ -254,7 +253,7 @@ bench_command() {
   need_packages bench
   if [[ ${1-} == growth ]]; then
     build orrery "${sources[@]}"
-    exec /usr/bin/python3 -B "$root/tests/bench/growth.py" "$program" "${@:2}"
+    exec python3 -B "$root/tests/bench/growth.py" "$program" "${@:2}"
   fi
   if [[ ${1-} == links ]]; then
     if (($# > 1)); then

@@ -23,7 +23,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: ${{ inputs.minutes }}
     container:
-      image: debian:12
+      image: python:3.15-slim-bookworm
       # The tests of the grader's sandbox create namespaces. Other tests need an init process that reaps orphans.
       options: --privileged --init --shm-size=2g
     env:
@@ -35,6 +35,9 @@ jobs:
           # Lint compares the files with two releases.
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - id: cache
         uses: actions/cache/restore@v5

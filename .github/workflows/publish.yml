@@ -17,6 +17,9 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: ./orrery test site
       - run: ./orrery package --pgo
       - uses: actions/upload-pages-artifact@v5

@@ -1,3 +1,3 @@
 orrery_library(run_file hot
   LINKS orrery_run
-  PRIVATE_LINKS SQLite::SQLite3)
+  PRIVATE_LINKS SQLite3::SQLite3)

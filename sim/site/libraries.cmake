@@ -59,7 +59,7 @@ string(REPLACE "powd1_u10purec(double" "powd1_u10purec(double, double" declarati
 file(CONFIGURE OUTPUT ${generated}/sleef.h CONTENT "${declarations}")
 file(CONFIGURE OUTPUT ${generated}/sleef-config.h CONTENT "")
 
-web_library(sqlite SQLite::SQLite3 ${deps}/sqlite/amalgamation ${deps}/sqlite/amalgamation/sqlite3.c)
+web_library(sqlite SQLite3::SQLite3 ${deps}/sqlite/amalgamation ${deps}/sqlite/amalgamation/sqlite3.c)
 # Each file operation is a call into JavaScript. Exclusive locking and a cache of 64 MB avoid most of them.
 set(options THREADSAFE=0 OMIT_WAL OMIT_LOAD_EXTENSION TEMP_STORE=3 DEFAULT_MEMSTATUS=0 DEFAULT_LOCKING_MODE=1
   DEFAULT_CACHE_SIZE=-65536)

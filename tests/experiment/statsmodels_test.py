@@ -1,21 +1,17 @@
 """Recomputes the effects and contrasts of random grids from runs.csv, with statsmodels."""
 import os
 import random
-import sys
 import unittest
 
 from batch_harness import BatchTest
 
-try:
-    import numpy as np
-    import pandas as pd
-    from scipy import linalg, stats
-    from statsmodels.formula.api import ols
-    from statsmodels.stats.anova import AnovaRM
-    from statsmodels.stats.multitest import multipletests
-    from statsmodels.stats.weightstats import DescrStatsW
-except ImportError:
-    sys.exit(77)
+import numpy as np
+import pandas as pd
+from scipy import linalg, stats
+from statsmodels.formula.api import ols
+from statsmodels.stats.anova import AnovaRM
+from statsmodels.stats.multitest import multipletests
+from statsmodels.stats.weightstats import DescrStatsW
 
 SETTINGS = {"system.user.arrivals.rate": ["60/s", "80/s", "100/s", "130/s"],
             "system.server.workers": ["1", "2", "3"],

@@ -1,7 +1,6 @@
 """Compares the limits in drafts with those of the random systems that made the traces."""
 import collections
 import json
-import os
 import pathlib
 import random
 import re
@@ -12,11 +11,7 @@ import suite
 from harness import ProgramTest
 from queue_simulator import Service, Simulation, random_system
 
-try:
-    import yaml
-except ImportError:
-    print("PyYAML is not installed")
-    raise SystemExit(1 if os.environ.get("ORRERY_CI") else 77)
+import yaml
 
 Values = dict[tuple[str, str], float]  # by subject and service
 Scores = collections.Counter[tuple[str, str]]  # by subject and verdict

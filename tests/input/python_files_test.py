@@ -1,6 +1,5 @@
 """Scenarios and experiments as Python writes them."""
 import json
-import os
 import shutil
 from collections.abc import Callable
 from pathlib import Path
@@ -9,11 +8,7 @@ from typing import Any
 import suite
 from harness import ProgramTest
 
-try:
-    import yaml
-except ImportError:
-    print("PyYAML is not installed")
-    raise SystemExit(1 if os.environ.get("ORRERY_CI") else 77)
+import yaml
 
 LIBRARY = Path(__file__).resolve().parents[2] / "scenarios"
 WRITERS: dict[str, Callable[[Any], str]] = {

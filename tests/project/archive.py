@@ -8,7 +8,6 @@ import tempfile
 import unittest
 from pathlib import Path
 
-import suite
 
 ROOT = Path(__file__).resolve().parents[2]
 BUSYBOX = next((ROOT / "build/busybox-static").glob("**/bin/busybox"), None)
@@ -46,7 +45,6 @@ class Archive(unittest.TestCase):
         self.shell('ln -s "$0" link; ./link batch leader-election/first-election --seeds 1..3')
         self.assertTrue((self.home / "results/first-election/report.html").is_file())
 
-    @unittest.skipIf(suite.lacks_modules("pandas"), "./orrery test --all installs pandas")
     def test_the_python_module_finds_the_archives_program(self):
         script = "import orrery_sim; print(orrery_sim.run('leader-election/leader-crash').fingerprints)"
         self.assertIn(FINGERPRINT, subprocess.check_output(

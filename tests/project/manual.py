@@ -197,7 +197,6 @@ class Examples(unittest.TestCase):
         self.follow_all(PATTERN_PAGES)
 
     @suite.long
-    @unittest.skipIf(suite.lacks_modules("pandas", "matplotlib", "optuna"), "./orrery test --all installs its modules")
     def test_the_page_with_studies_in_python(self):
         self.follow_all([PYTHON_PAGE])
 

@@ -2,6 +2,7 @@
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
@@ -18,18 +19,26 @@ class Script(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.home = Path(folder.name)
         shutil.copy(ROOT / "orrery", self.home)
-        for name in ("tests/commands.sh", "sim/site/fetch.sh"):
-            (self.home / name).parent.mkdir(parents=True)
+        for name in ("tests/commands.sh", "tests/requirements.txt", "sim/site/fetch.sh"):
+            (self.home / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.home / name)
         (self.home / "sim/commands").symlink_to(ROOT / "sim/commands")
         for tool in ("dpkg-query", "sleep", "apt-get", "apt-cache", "clang++-19"):
             self.mock(tool, "true")
+        self.mock_python(f'exec {sys.executable} "$@"')
+        self.mock("node", "echo v26.0.0")
+        self.mock("npm", "true")
         self.mock("sudo", '[ "$1" = -n ] || exec "$@"')
         self.mock("cmake", "echo error: reached the build; exit 1")
 
     def mock(self, name, body):
         (self.home / name).write_text(f"#!/bin/sh\n{body}\n")
         (self.home / name).chmod(0o755)
+
+    def mock_python(self, body):
+        self.mock("pip", 'echo "$@" >> pip-calls')
+        self.mock("python3", f'case $1 in -VV) cat version 2>/dev/null || true ;; -m) install -D pip "$4/bin/pip" ;; '
+                             f'*) {body} ;; esac')
 
     def orrery(self, *arguments, **environment):
         return subprocess.run([self.home / "orrery", *arguments], cwd=self.home, capture_output=True, text=True,
@@ -117,7 +126,7 @@ class Script(unittest.TestCase):
         self.mock("apt-get", 'echo "$@" >> calls')
         self.mock("cmake", "true")
         self.mock("ctest", "true")
-        self.mock("python3", 'echo built >> calls; mkdir "$3"; echo "$PWD/page.md" > "$3.inputs"')
+        self.mock_python('echo built >> calls; mkdir "$3"; echo "$PWD/page.md" > "$3.inputs"')
         calls, page = self.home / "calls", self.home / "page.md"
         page.touch()
         self.orrery("run", "leader-election/leader-crash")
@@ -168,6 +177,18 @@ class Script(unittest.TestCase):
                     if is_old:
                         self.assertEqual(done.returncode, 2)
                         self.assertFalse((self.home / "installed").exists() or (self.home / "build").exists())
+
+    def test_the_python_libraries_are_installed_again_only_for_another_python(self):
+        for version, installations in [("3.14", 1), ("3.14", 1), ("3.15", 2)]:
+            (self.home / "version").write_text(version)
+            self.orrery("--install-packages", "test")
+            self.assertEqual((self.home / "pip-calls").read_text().count("requirements.txt"), installations)
+
+    def test_an_old_node_is_refused(self):
+        self.mock("node", "echo v18.20.4")
+        done = self.orrery("--install-npm")
+        self.assertEqual(done.returncode, 2)
+        self.assertRegex(done.stderr, "needs Node.js 26 .* v18.20.4")
 
     def test_an_old_cmake_is_refused_on_any_system(self):
         self.mock("cmake", "echo cmake version 3.22.1")
@@ -258,7 +279,7 @@ class Script(unittest.TestCase):
 
     def test_pictures_builds_the_window_and_passes_the_files_on(self):
         self.mock("cmake", 'echo "$@" >> calls')
-        self.mock("python3", 'echo "$@"')
+        self.mock_python('echo "$@"')
         done = self.orrery("pictures", "window.png")
         self.assertIn("--target orrery_window", (self.home / "calls").read_text())
         self.assertRegex(done.stdout, r"/tests/project/pictures.py \S+/build/release window.png\n")

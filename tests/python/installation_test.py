@@ -5,7 +5,6 @@ import sys
 import unittest
 from pathlib import Path
 
-import suite
 from harness import ProgramTest
 
 SCRIPT = "import orrery_sim; print(orrery_sim.run('leader-election/first-election').verdict)"
@@ -48,7 +47,4 @@ class Installation(ProgramTest):
 
 
 if __name__ == "__main__":
-    if suite.lacks_modules("pandas", "pip", "setuptools", "wheel"):
-        print("SKIPPED: this test needs pandas and pip, which ./orrery test python installs")
-        sys.exit(77)
     unittest.main()

@@ -18,19 +18,16 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
+import numpy as np
+import pandas as pd
 import suite
 from harness import ProgramTest
 
 ROOT = Path(__file__).resolve().parents[2]
 SOURCE = ROOT / "sim/python/src"
 sys.path.insert(0, str(SOURCE))
-if suite.lacks_modules("pandas"):
-    print("SKIPPED: this test needs pandas, which ./orrery test python installs")
-    sys.exit(77)
 
-import numpy as np  # noqa: E402
 import orrery_sim  # noqa: E402
-import pandas as pd  # noqa: E402
 
 RATE, WORKERS, TIMEOUT = "system.user.arrivals.rate", "system.server.workers", "system.user.calls.server.timeout"
 LATENCY = "mean latency of user as latency"

@@ -13,11 +13,7 @@ import suite
 from harness import ProgramTest
 from random_deployment import Settings, random_deployment
 
-try:
-    import yaml
-except ImportError:
-    print("PyYAML is not installed")
-    raise SystemExit(1 if os.environ.get("ORRERY_CI") else 77)
+import yaml
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 POD = Path(__file__).resolve().parent / "data/large-pod.yaml"

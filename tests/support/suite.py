@@ -3,7 +3,6 @@
 ctest runs a script that ends with `suite.main()` once for each, with ORRERY_SUITE set. Without it, everything runs.
 """
 import contextlib
-import importlib.util
 import os
 import unittest
 from collections.abc import Callable, Iterator
@@ -62,11 +61,6 @@ def aim(variable: str, figure: str) -> Iterator[None]:
         print(f"aim missed: {figure}")
     else:
         print(f"aim met: {figure}")
-
-
-def lacks_modules(*names: str) -> bool:
-    """Whether to skip a test that needs these modules. CI never skips one."""
-    return not os.environ.get("ORRERY_CI") and not all(map(importlib.util.find_spec, names))
 
 
 class Loader(unittest.TestLoader):

@@ -64,7 +64,7 @@ export const inWords = text => text.replace(/_/g, " ");
 /** @param {string} verdict */
 export const markOf = verdict => verdict === "held" ? "✓" : verdict === "undecided" ? "?" : verdict === "unchecked" ? "○" : "✗";
 
-/** @param {string} name @param {string | Uint8Array} content */
+/** @param {string} name @param {BlobPart} content */
 export function download(name, content) {
   const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
   Object.assign(make("a", ""), { href, download: name }).click();

@@ -2,11 +2,11 @@
 
 /** @param {Response} input */
 export const gunzipStream = ({ body }) =>
-  /** @type {ReadableStream} */ (body).pipeThrough(new (Reflect.get(self, "DecompressionStream"))("gzip"));
+  /** @type {ReadableStream} */ (body).pipeThrough(new self.DecompressionStream("gzip"));
 
 /**
  * Gives up beyond `most` bytes of output, so that a small input cannot fill the memory.
- * @param {Uint8Array} input @param {number} most
+ * @param {Uint8Array<ArrayBuffer>} input @param {number} most
  */
 export async function gunzipped(input, most) {
   const reader = gunzipStream(new Response(input)).getReader(), chunks = [];
