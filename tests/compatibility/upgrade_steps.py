@@ -9,7 +9,7 @@ from harness import ProgramTest
 PERIODS = {"retry-storm": ("app, during: 0s..10s", "app, during: 0s..9s"),
            "metastable-failure": ("user, during: 2s..20s", "user, during: 2s..19s"),
            "facade-dies": ("browser, during: 10s..15s", "browser, during: 10s..14s")}
-STORE = re.compile(r"kind: (database|raft|shard|replica-shard)(?![\w-])"
+STORE = re.compile(r"kind: (database|raft|shard|replica-shard|broker|topic)(?![\w-])"
                    r"|kind: service\b((?!kind:).)*?data: (key-value|accounts|orders)", re.DOTALL)
 
 

@@ -41,8 +41,7 @@ inline constexpr FollowedProduct kTopicFollows[] = {
      .checked = "documentation; not run. The push backoff has no published formula, and matches the documented range "
                 "and examples",
      .not_modelled =
-         "replication and regions; snapshots; schemas; quotas; shrinking the push window because of latency. A message "
-         "published by a call is stored once however often the call is retried, whereas Pub/Sub stores every attempt"},
+         "replication and regions; snapshots; schemas; quotas; shrinking the push window because of latency"},
     {.product = "RabbitMQ 4 memory alarm",
      .checked = "documentation; not run",
      .not_modelled = "exchanges and routing; clusters; paging to disk. The limit counts messages, not bytes",

@@ -17,10 +17,10 @@ StoredEvent message_of(const ServiceCall& call) {
   return message;
 }
 
-std::optional<MessageBatch> batch_of(const ServiceCall& call) {
+std::optional<MessageBatch> batch_of(const ServiceCall& call, bool deduplicates) {
   if (is_query(call.operation.what)) return {};
   MessageBatch batch;
-  batch.request = call.idempotency_key;
+  if (deduplicates) batch.request = call.idempotency_key;
   batch.size = call.size;
   batch.messages = std::make_shared<const std::vector<StoredEvent>>(1, message_of(call));
   return batch;

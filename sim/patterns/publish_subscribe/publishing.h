@@ -7,14 +7,23 @@
 #include "core/context.h"
 #include "patterns/publish_subscribe/message_batch.h"
 #include "services/data/journal.h"
+#include "services/server/server.h"
 
 namespace orrery::pubsub {
+
+inline constexpr Parameter kDeduplicateCalls{
+    "deduplicate",
+    ParameterType::boolean,
+    "false",
+    "",
+    "Whether a call that publishes is stored once for each idempotency key. If false, every attempt becomes a message",
+    against(harms::kRepeats, "true")};
 
 // The message that a request publishes.
 StoredEvent message_of(const ServiceCall& call);
 // The batch of one message that a request publishes; nothing for a read. A StoredEvent in the operation's body is
 // published unchanged.
-std::optional<MessageBatch> batch_of(const ServiceCall& call);
+std::optional<MessageBatch> batch_of(const ServiceCall& call, bool deduplicates);
 // Records that the request's message is durable, and returns the response. `stored` is the message in the log, which an
 // earlier request with the same idempotency key may have published.
 ServiceAnswer confirm(Context& ctx, const MessageBatch& batch, const StoredEvent& stored, ReturnAddress to);

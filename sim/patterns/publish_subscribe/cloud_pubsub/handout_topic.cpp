@@ -38,6 +38,7 @@ constexpr Bytes kSubscriptionSize = 72;  // on disk
 
 const Parameters HandoutTopic::parameters{
     reset_after_setting("15s"),
+    pubsub::kDeduplicateCalls,
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to sync a published message to disk before the topic acknowledges it"},
     {"memory", ParameterType::integer, "0", "0..1000000000",
@@ -76,6 +77,7 @@ std::unique_ptr<Node> HandoutTopic::make(const ParameterValues& values) {
 HandoutTopic::HandoutTopic(const ParameterValues& values)
     : memory_(values.integer("memory")),
       saves_on_stop_(values.boolean(kCheckpointOnStop.path)),
+      deduplicates_(values.boolean(pubsub::kDeduplicateCalls.path)),
       readers_(system_of(values).linked_to(spec_of(values), LinkType::reads)) {}
 
 void HandoutTopic::on_start(Context& ctx) {
@@ -227,7 +229,7 @@ void HandoutTopic::on_produce(Context& ctx, NodeId publisher, const Produce& pro
 }
 
 void HandoutTopic::on_request(Context& ctx, NodeId caller, const ServiceCall& call) {
-  const std::optional<MessageBatch> batch = batch_of(call);
+  const std::optional<MessageBatch> batch = batch_of(call, deduplicates_);
   if (!batch) return server_.respond(ctx, caller, refuse(ctx, caller, call));
   const Offset offset = append(ctx, *batch).first;
   unsynced_.push_back({caller, 0, offset, offset + 1, {}, false, std::pair(call.from, *batch)});

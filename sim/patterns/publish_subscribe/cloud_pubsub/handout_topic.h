@@ -175,6 +175,7 @@ class HandoutTopic : public Node {
 
   const std::int64_t memory_;  // messages; 0: no limit
   const bool saves_on_stop_;
+  const bool deduplicates_;
   const SystemGraph::Groups readers_;
   Server server_;
   pubsub::PartitionLog log_;

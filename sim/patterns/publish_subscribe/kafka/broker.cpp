@@ -11,6 +11,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/broker_names.h"
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
+#include "patterns/publish_subscribe/publishing.h"
 #include "services/calls/call_events.h"
 #include "services/calls/expiry.h"
 #include "services/protocol/reset_after.h"
@@ -52,6 +53,7 @@ std::string topics_contradiction(const ParameterValues& values) {
 
 const Parameters Broker::parameters{
     reset_after_setting("30s"),
+    pubsub::kDeduplicateCalls,
     {"topics", ParameterType::text, "none", "",
      "Names of the topics, such as [orders, mails]. A link names one as GROUP/TOPIC and a call with `topic`; the "
      "default is the first. With none, the group has one unnamed topic"},
@@ -179,6 +181,7 @@ Broker::Broker(const ParameterValues& values)
                values.boolean("auto_leader_rebalance") ? values.duration("leader_imbalance_check") : Duration::max(),
                values.calls().empty() ? 1 : static_cast<std::int32_t>(values.integer("offsets_replication")),
                static_cast<std::int32_t>(values.integer("min_in_sync"))},
+      deduplicates_(values.boolean(pubsub::kDeduplicateCalls.path)),
       lag_max_(values.duration("lag_max")),
       fetch_wait_(values.duration("fetch_wait")),
       heartbeat_(values.duration("heartbeat")),

@@ -202,6 +202,7 @@ class Broker : public Node, private CallOwner {
 
   const std::vector<NameId> topics_;  // one kNoName if they are unnamed
   pubsub::Cluster::Settings cluster_;
+  const bool deduplicates_;
   const Duration lag_max_, fetch_wait_, heartbeat_, flush_, retention_;
   const Duration initial_delay_, retention_check_;
   const pubsub::PartitionLog::SegmentLimits segment_;

@@ -14,7 +14,7 @@ using namespace pubsub;
 void Broker::on_request(Context& ctx, NodeId caller, const ServiceCall& call) {
   const auto topic =
       call.operation.topic == kNoName ? topics_.begin() : std::ranges::find(topics_, call.operation.topic);
-  const std::optional<MessageBatch> batch = batch_of(call);
+  const std::optional<MessageBatch> batch = batch_of(call, deduplicates_);
   if (!batch || topic == topics_.end()) return server_.respond(ctx, caller, refuse(ctx, caller, call));
   const std::int32_t n = partition_for(*batch, static_cast<std::int32_t>(topic - topics_.begin()));
   const Leadership& leadership = partition(n).replica.leadership();
