@@ -61,9 +61,17 @@ def packages_of(files: list[Path]) -> set[str]:
 
 def libraries_of(binaries: list[Path]) -> tuple[Path, dict[str, Path]]:
     """The dynamic loader, and every shared library that the binaries load, by the name that they ask for."""
-    text = output_of("ldd", *binaries)
+    # A newer GCC can replace the C++ runtime, but only Debian's has a licence notice and a source package.
+    runtime = files_of("libstdc++6", r"libstdc\+\+\.so\.6\.[\d.]+")[0]
+    with tempfile.TemporaryDirectory() as folder:
+        link = Path(folder, "libstdc++.so.6")
+        link.symlink_to(runtime)
+        text = output_of("env", f"LD_LIBRARY_PATH={folder}:{runtime.parent}", "ldd", *binaries)
+    text = text.replace(str(link), str(runtime))
     if missing := re.findall(r"(\S+) => not found", text):
         raise PackagingError(f"the library {missing[0]} is not installed")
+    if outdated := re.findall(r"(\S+): version \S+ not found", text):
+        raise PackagingError(f"the build needs a newer {outdated[0]} than Debian's; delete it, and unset CXX")
     loader = re.findall(r"^\t(/\S+) ", text, re.M)[0]
     return Path(loader), {name: Path(path) for name, path in re.findall(r"^\t(\S+) => (/.*) \(0x", text, re.M)}
 

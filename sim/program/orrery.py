@@ -333,7 +333,8 @@ def _json_codec() -> tuple[Callable[[Any], str], Callable[[str, int], tuple[Any,
         native = __import__("_json")
         chunks = native.make_encoder(None, refuse, native.encode_basestring_ascii, None, ":", ",", False, False, False)
         scan = native.make_scanner(SimpleNamespace(strict=True, object_hook=None, object_pairs_hook=None,
-                                                   parse_float=float, parse_int=int, parse_constant=float))
+                                                   array_hook=None, parse_float=float, parse_int=int,
+                                                   parse_constant=float))
         return lambda value: "".join(chunks(value, 0)), scan
     except (ImportError, AttributeError, TypeError):
         import json

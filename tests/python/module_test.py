@@ -212,7 +212,8 @@ class Errors(ModuleTest):
                 function(QUEUE | {"faults": [{"at": "5s", "crash": "server"}]})
             self.assertEqual(caught.filename, __file__)
         with self.assertWarnsRegex(orrery_sim.OrreryWarning, "Still drifting: latency"):
-            batch(set={WORKERS: 1, RATE: "110/s", "run_for": "4s"}, seeds="1..10")
+            batch(QUEUE | {"accept": ["failed requests"]}, set={WORKERS: 1, RATE: "110/s", "run_for": "4s"},
+                  seeds="1..10")
 
     def test_a_missing_or_failing_program(self) -> None:
         for program, text in (("", "not found"), ("nowhere", "cannot start"), ("/bin/false", "exited with 1")):
@@ -261,7 +262,8 @@ class Harm(ModuleTest):
 
     def test_a_batch_warns_of_the_violations_of_its_own_runs(self) -> None:
         lossy = self.LOSSY | {"accept": ["failed requests"]}
-        with self.assertWarnsRegex(orrery_sim.OrreryWarning, "^2 of 4 runs violate the invariant nothing-lost"):
+        with self.assertWarnsRegex(orrery_sim.OrreryWarning, "^2 of 4 runs have unaccepted lost writes at db"), \
+                self.assertWarnsRegex(orrery_sim.OrreryWarning, "^2 of 4 runs violate the invariant nothing-lost"):
             batch(lossy, vary={"system.db.commit": ["asynchronous", "synchronous"]}, out="r")
         batch(lossy, vary={"system.db.commit": ["synchronous"]}, out="r")  # a warning would be an error
 

@@ -16,8 +16,7 @@ FORMULA_GUARD = re.compile(r"^'(?=\s*[=+@-])")
 def read_table(file: Path, text_columns: Iterable[str] = (), rows: int | None = None) -> pd.DataFrame:
     try:
         frame = pd.read_csv(file, dtype=dict.fromkeys(text_columns, str), nrows=rows, keep_default_na=False,
-                            na_values=[""], true_values=["yes"], false_values=["no"], float_precision="round_trip",
-                            low_memory=False)
+                            na_values=[""], true_values=["yes"], false_values=["no"], low_memory=False)
     except (OSError, ValueError) as error:
         raise InputError(f"{file}: error: {error}", str(file)) from None
     for column in frame.columns:
