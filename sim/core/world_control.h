@@ -79,6 +79,8 @@ class WorldControl {
   virtual void restart(NodeId node, bool keep_disk) = 0;
   // The node's next restart will be without its disk, even if the run ends before it.
   virtual void condemn_disk(NodeId) {}
+  // The crash that follows at this instant keeps none of the node's unsynced writes.
+  virtual void condemn_unsynced(NodeId) {}
   virtual void pause(NodeId node) = 0;  // pauses nest
   virtual void resume(NodeId node) = 0;
   // Sets by how much (> 0) the resource is slower than it should be; 1 is its own speed.

@@ -177,7 +177,10 @@ void Disk::stall(bool stalled) {
   fabric_.schedule(fabric_.now(), EventType::disk, index(node_), epoch_);
 }
 
-Disk::CrashLoss Disk::crash() { return keep(unsynced_.empty() ? 0 : crash_random_.below(unsynced_.size() + 1)); }
+Disk::CrashLoss Disk::crash() {
+  const bool keeps_none = std::exchange(is_unsynced_condemned_, false) || unsynced_.empty();
+  return keep(keeps_none ? 0 : crash_random_.below(unsynced_.size() + 1));
+}
 
 Disk::CrashLoss Disk::keep(std::uint64_t kept) {
   const std::uint64_t lost = unsynced_.size() - kept;

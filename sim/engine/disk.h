@@ -48,6 +48,8 @@ class Disk final : public CompactableStorage {
   std::optional<Sync> on_event(const Event& event);
   // Keeps a drawn prefix of what was not synced; drops the syncs that wait.
   CrashLoss crash();
+  // The prefix of the next crash will be empty.
+  void condemn_unsynced() { is_unsynced_condemned_ = !unsynced_.empty(); }
   // Keeps every write; drops the syncs that wait.
   CrashLoss flush() { return keep(unsynced_.size()); }
   // Loses everything.
@@ -99,7 +101,7 @@ class Disk final : public CompactableStorage {
   const double bandwidth_;
   RandomStream sync_random_, crash_random_;  // apart, so that a crash shifts no sync
   double slowness_ = 1;
-  bool has_fsync_ = true;
+  bool has_fsync_ = true, is_unsynced_condemned_ = false;
 
   Cells cells_;
   Logs logs_;

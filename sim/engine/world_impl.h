@@ -106,6 +106,7 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
   void shut_down(NodeId node, Duration grace) override;
   void restart(NodeId node, bool keep_disk) override;
   void condemn_disk(NodeId node) override { extras(node).is_disk_condemned = true; }
+  void condemn_unsynced(NodeId node) override;
   bool is_disk_condemned(NodeId node) const override {
     return nodes_[index(node)].extras != nullptr && nodes_[index(node)].extras->is_disk_condemned;
   }

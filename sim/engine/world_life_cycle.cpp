@@ -87,6 +87,11 @@ void WorldImpl::supervise(NodeId node, Duration restart_after) {
   });
 }
 
+void WorldImpl::condemn_unsynced(NodeId node) {
+  const Extras* const extras = nodes_[index(node)].extras.get();
+  if (extras != nullptr && extras->disk != nullptr) extras->disk->condemn_unsynced();
+}
+
 void WorldImpl::cancel_restart(NodeId node) {
   if (Extras* const extras = nodes_[index(node)].extras.get()) extras->restart_after.reset();
 }

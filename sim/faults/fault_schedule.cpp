@@ -85,7 +85,7 @@ void announce_hazards(const Fault& fault, WorldControl& world) {
   LogHolds::Hazards hazards = is_admin_command(*fault.verb) ? LogHolds::kCommand : 0;
   if (names_disk || fault.verb->name == kRollingRestartVerb || fault.verb->needs_supervisor)
     hazards |= LogHolds::kRestart;
-  if (names_disk && fault.options.word("disk") != "keep") hazards |= LogHolds::kDiskLoss;
+  if (names_disk && fault.options.word("disk") == "lose") hazards |= LogHolds::kDiskLoss;
   auto* holds = dynamic_cast<LogHolds*>(&world);
   const auto* selector = std::get_if<Selector>(&fault.target);
   if (hazards == 0 || holds == nullptr || selector == nullptr) return;

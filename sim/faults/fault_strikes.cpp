@@ -85,7 +85,7 @@ void watch(FaultEffects& effects, const FaultHit& hit, Contact contact) {
   effects.contacts().watch(hit.strike, hit.with_vacant(), contact);
 }
 
-bool keeps_disk(const ParameterValues& options) { return options.word("disk") == "keep"; }
+bool keeps_disk(const ParameterValues& options) { return options.word("disk") != "lose"; }
 
 FaultUndo take_each_down(FaultEffects& effects, const FaultHit& hit, Takedown takedown) {
   takedown.has_end = hit.has_end;
@@ -118,6 +118,8 @@ std::vector<NodeId> FaultHit::with_vacant() const {
 }
 
 FaultUndo strike_crash(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
+  if (options.word("disk") == "synced")
+    for (const NodeId node : hit.nodes) effects.world().condemn_unsynced(node);
   return take_each_down(effects, hit, {Takedown::How::crash, keeps_disk(options)});
 }
 

@@ -16,6 +16,9 @@ constexpr Parameter kDiskOption{
     "disk", ParameterType::choice, "keep", "keep|lose",
     "Disk contents after the restart. keep: data that was flushed to disk (fsync) survives; lose: the disk is empty"};
 const Parameters kDisk{kDiskOption};
+const Parameters kCrash{{"disk", ParameterType::choice, "keep", "keep|synced|lose",
+                         "Disk contents after the restart. keep: data that was flushed to disk (fsync) survives, and a "
+                         "random part of the rest; synced: only that data survives; lose: the disk is empty"}};
 const Parameters kStop{kGraceOption, kDiskOption};
 const Parameters kSlow{{"what", ParameterType::choice, "service", "service|cpu|disk|network",
                         "Resource to slow down: service (request processing time), cpu, disk or network"},
@@ -61,7 +64,7 @@ constexpr std::array kVerbs = {
               .impact = FaultImpact::stops,
               .target = FaultTarget::nodes,
               .lasting = true,
-              .options = &kDisk,
+              .options = &kCrash,
               .help =
                   "Crashes the machines of the selected nodes, which lose their in-memory state and restart when the "
                   "fault ends. Peers get no response until then, when their connections are reset. With a "

@@ -77,6 +77,7 @@ std::string option_text(std::string_view option, const std::string& value) {
   if (option == "how") return "by " + value;
   if (option == "ppm") return value + " ppm";
   if (option == "disk" && value == "lose") return "disk lost";
+  if (option == "disk" && value == "synced") return "unsynced writes lost";
   return fmt::format("{} {}", option, value);
 }
 

@@ -117,7 +117,8 @@ variants: [{ id: rare }, { id: often, title: Frequent flushes, set: { system.bus
 """), "--variant", "rare", "--runs", 300)
         told = [f"{one['name']}: {one['holds']}" for one in report["remedies"]] + report["runners_up"]
         self.assertRegex(str(told), "Frequent flushes: It only narrows the window: with the fault just after bus-1")
-        self.assertEqual(report["remedies"][0]["holding"], "cures")
+        # A single broker acknowledges before it flushes, whatever its settings.
+        self.assertNotIn("cures", [remedy["holding"] for remedy in report["remedies"]])
 
     @suite.slow
     def test_the_price_of_a_short_timeout_shows_in_a_slowdown(self):

@@ -167,6 +167,9 @@ void add_fault(Overrides& overrides, const Timeline::Entry& entry, const Relativ
     return;
   }
   if (target != target_text(fault)) overrides.emplace_back(fmt::format("{}.{}", path, fault.verb->name.text()), target);
+  // Otherwise one lucky draw could save the unsynced writes at every moment.
+  if (fault.id == relative.aimed_fault && fault.verb->name == Name("crash") && fault.options.word("disk") == "keep")
+    overrides.emplace_back(path + ".disk", "synced");
   if (relative.strength != 1 && is_slowdown(fault))
     overrides.emplace_back(path + ".factor", fmt::format("{:g}", relative.strength * fault.options.number("factor")));
   const bool is_moved = relative.shift != Duration() || relative.length != 1 || fault.id == relative.aimed_fault;

@@ -60,7 +60,7 @@ std::vector<std::string> faults_of(const GroupSpec& group, Stress stress) {
 
 // A leader is cut off from its peers and its coordinator. Its clients still reach it, so it can go on accepting writes.
 std::string aimed_fault(const GroupSpec& group, Stress stress, std::string_view node) {
-  if (stress == Stress::power_lost) return "crash: " + group.name;
+  if (stress == Stress::power_lost) return fmt::format("crash: {}, disk: synced", group.name);
   if (stress != Stress::leader_cut_off) return fmt::format("{}: {}", stress == Stress::killed ? "kill" : "pause", node);
   std::string fault = fmt::format("partition: {} <-> others of {}", node, group.name);
   for (const Link& link : group.links)
