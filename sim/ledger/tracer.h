@@ -67,9 +67,9 @@ class Tracer {
   Flows flows_{book_};
   Copies copies_{book_.topology};
   Mirrors mirrors_;
-  Recent<Places> effects_;           // by identity, store and key
+  Recent<Places> effects_;             // by identity, store and key
   Recent<std::int64_t> last_stamped_;  // by leaderless store and key: the identity of the latest confirmed write
-  std::set<std::uint32_t> reached_;  // services that have had a side effect
+  std::set<std::uint32_t> reached_;    // services that have had a side effect
 };
 
 }  // namespace orrery::ledger

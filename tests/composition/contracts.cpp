@@ -63,9 +63,7 @@ bool check_call(const NodeKind& caller, const NodeKind& server, GoldenBlocks& go
     return false;
   }
   INFO(verdict_details(run.result));
-  // Here the cutover falls into the first election, so a write is retried on both paths, under two idempotency keys.
-  const bool repeats_a_write = caller.name == "facade" && server.name == "replica-shard";
-  CHECK((verdict_of(run.result) == Verdict::failed) == repeats_a_write);
+  CHECK(verdict_of(run.result) != Verdict::failed);
   CHECK(run.seen.requests > 0);
   // The failures of a client show in its history, and a change capture expects its echoes to be turned down.
   const GroupSpec defaults{"caller", &caller, ParameterValues(*caller.parameters)};

@@ -41,8 +41,10 @@ class Recordings(unittest.TestCase):
 
 
 # A trial's only client address and key would send all requests to one server under ip_hash, hash and source. The stored
-# recordings have no case with random or pool-purge-delay.
-NOT_DRAWN = {"ip_hash", "hash", "random", "pool-purge-delay"}
+# recordings have no case with the settings of the second line. Those of the third follow from a trial's keep-alive.
+NOT_DRAWN = {"ip_hash", "hash",
+             "random", "pool-purge-delay", "timeout http-request", "timeout http-keep-alive", "option httpclose",
+             "proxy_http_version", "proxy_set_header", "option http-server-close"}
 CHOICES_NOT_DRAWN = {"none", "source"}
 
 
@@ -55,9 +57,10 @@ class Generator(unittest.TestCase):
             accepted = dict(re.findall(r"^  (\S.*?)  +(.*)", re.sub(r"\n {3,}", " ", section), re.MULTILINE))
             drawn = {(name, str(value)) for case in cases if case["product"] == product
                      for name, value in case["settings"].items()}
-            effective = {name for name, description in accepted.items() if not description.startswith("No effect")}
-            self.assertEqual({name for name, _ in drawn}, effective - NOT_DRAWN)
-            for name, description in accepted.items():
+            modelled = {name: description for name, description in accepted.items()
+                        if not description.startswith(("Not modelled", "Cannot affect")) and name not in NOT_DRAWN}
+            self.assertEqual({name for name, _ in drawn}, set(modelled))
+            for name, description in modelled.items():
                 for choices in re.findall(r"one of ([\w|-]+)", description):
                     wanted = set(choices.split("|")) - CHOICES_NOT_DRAWN
                     self.assertLessEqual({(name, choice) for choice in wanted}, drawn)

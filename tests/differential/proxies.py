@@ -5,6 +5,7 @@ A case has the product's settings in its own spelling. Its other times are in mi
 import json
 import math
 import random
+import re
 from concurrent.futures import ProcessPoolExecutor
 
 import proxy_trial
@@ -211,6 +212,14 @@ def connection_settings(case) -> list[str]:
     return [] if proxy_trial.keeps_alive(case) else ["option http-server-close: true"]
 
 
+def limits_sending(settings) -> bool:
+    """Whether nginx's send timeout is the shorter one. A trial's requests are too small for it to matter."""
+    def milliseconds(name):
+        parts = re.findall(r"(\d+)(ms|s|m|)", str(settings.get(name, 60)))
+        return sum(int(count) * {"ms": 1, "m": 60000}.get(unit, 1000) for count, unit in parts)
+    return milliseconds("proxy_send_timeout") < min(milliseconds("proxy_read_timeout"), 60000)
+
+
 def scenario(case):
     shares = {"get": 100 - case["write_percent"], "put": case["write_percent"]}
     mix = ", ".join(f"{operation}: {share}%" for operation, share in shares.items() if share)
@@ -233,6 +242,7 @@ def scenario(case):
         *(f"    {name}: {value if isinstance(value, str) else json.dumps(value)}"
           for name, value in case["settings"].items()),
         *(f"    {line}" for line in connection_settings(case)),
+        *(["    left_out: [proxy_send_timeout]"] if limits_sending(case["settings"]) else []),
         *(["    health_check: { queued: false }"] if has_http_checks and not case.get("checks_wait") else []),
         "    upstream_log: true",
         "    calls: { backend: { idempotent: false, idempotent_reads: true } }",

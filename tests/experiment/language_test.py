@@ -37,7 +37,7 @@ system:
     arrivals: poisson rate=20/s
     mix: { put: 100% }
     calls: { db: { balance: leader, timeout: 200ms, retry: { max_attempts: 30, backoff: 100ms..100ms } } }
-  db: { kind: database, count: 3, commit: asynchronous, failover: { after: 1s } }
+  db: { kind: database, count: 3, commit: asynchronous, deduplicate: true, failover: { after: 1s } }
 faults:
   - { at: 1s, partition: db-1 <-> db, for: 2s }
 """

@@ -225,7 +225,7 @@ TEST_CASE("a variant and its found failure are compared by name, each with a cur
   REQUIRE(QTest::qWaitFor([&] { return charts.isReady(); }, test::kPatienceMs));
   CHECK(compared.stage(0).accessibleName() == "Stage of Leader only (acks=1)");
   CHECK(compared.stage(1).accessibleName().startsWith("Stage of Found: "));
-  CHECK(compared.summary().contains("Invariant “nothing lost”"));
+  CHECK_THAT(compared.summary().toStdString(), Catch::Contains("Messages for mailer lost"));
   for (const Comparison::Side& side : compared.comparison().sides()) {
     const auto table = readSeries(side.session->file().path(), 20, [](double) { return true; });
     REQUIRE(table);

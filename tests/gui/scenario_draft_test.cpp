@@ -31,7 +31,7 @@ TEST_CASE("every mistake of a draft is found with its place and what was meant")
   CHECK(check.found[0].line == 19);
   CHECK(check.found[0].column == 5);
   CHECK(check.found[0].note.find("count") != std::string::npos);
-  CHECK(check.found[1].line == 21);
+  CHECK(check.found[1].line == 22);
   CHECK(check.found[1].text.find("a unit is missing") != std::string::npos);
 }
 

@@ -71,11 +71,11 @@ TEST_CASE("mistakes are counted and stand under their lines, and a key goes to t
   one.editor.showMistake(true);
   CHECK(one.editor.code().textCursor().blockNumber() + 1 == 19);
   one.editor.showMistake(true);
-  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 21);
+  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 22);
   one.editor.showMistake(true);
   CHECK(one.editor.code().textCursor().blockNumber() + 1 == 19);
   one.editor.showMistake(false);
-  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 21);
+  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 22);
   one.editor.code().undo();
   one.editor.code().undo();
   one.check();

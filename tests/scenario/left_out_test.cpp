@@ -35,9 +35,9 @@ TEST_CASE("a setting that is not modelled is refused with the nearest one, and w
   const Diagnostic error =
       only_error_of(with_mosquitto("max_queued_bytes: 9, max_inflight_messages: 1, left_out: [max_inflight_messages]"));
   CHECK(error.line == 6);
-  CHECK_THAT(error.text, Catch::StartsWith("'max_queued_bytes' is not modelled"));
+  CHECK_THAT(error.text, Catch::Matchers::StartsWith("'max_queued_bytes' is not modelled"));
   CHECK_THAT(error.note, Catch::Contains("'max_queued_messages'") &&
-                             Catch::EndsWith("left_out: [max_inflight_messages, max_queued_bytes]"));
+                             Catch::Matchers::EndsWith("left_out: [max_inflight_messages, max_queued_bytes]"));
   CHECK(only_error_of(with_mosquitto("count: 1"), {"", {{"system.bus.max_queued_bytes", "9"}}}).file == "--set");
 }
 
@@ -47,14 +47,14 @@ TEST_CASE("a setting that is left out becomes a caveat") {
         load(with_mosquitto("max_queued_bytes: 9"), {"", {{"system.bus.left_out", "[max_queued_bytes]"}}})}) {
     CHECK(texts_of(scenario.warnings).empty());
     REQUIRE(scenario.caveats.size() == 1);
-    CHECK_THAT(scenario.caveats.front().text, Catch::StartsWith("`max_queued_bytes` is left out"));
+    CHECK_THAT(scenario.caveats.front().text, Catch::Matchers::StartsWith("`max_queued_bytes` is left out"));
   }
 }
 
 TEST_CASE("left_out may name only a setting that is not modelled, and that some variant sets") {
   for (const char* settings : {"left_out: [max_queued_bytes]", "persistence: true, left_out: [persistence]",
                                "log_dest: stdout, left_out: log_dest", "left_out: { a: b }"})
-    CHECK_THAT(only_error_of(with_mosquitto(settings)).text, Catch::StartsWith("left_out: "));
+    CHECK_THAT(only_error_of(with_mosquitto(settings)).text, Catch::Matchers::StartsWith("left_out: "));
   const std::string text = with_mosquitto("left_out: [max_queued_bytes]") +
                            "variants:\n  - { id: plain }\n  - { id: small, set: { system.bus.max_queued_bytes: 9 } }\n";
   CHECK(load(text, {"plain", {}}).caveats.empty());

@@ -26,7 +26,7 @@ system:
     keys: uniform items=50
     mix: { put: 50%, get: 50% }
     calls: { db: { timeout: 300ms, balance: leader, retry: { max_attempts: 10, backoff: 50ms..500ms } } }
-  db: { kind: database, count: 3, failover: { after: 8s } }
+  db: { kind: database, count: 3, deduplicate: true, failover: { after: 8s } }
 """
 
 

@@ -90,7 +90,7 @@ class WriteAheadLog {
 
   std::vector<LogRecordPtr> records_;
   std::vector<Bytes> buffered_;  // the sizes of the last records, which are not written yet
-  std::int64_t first_ = 0;  // the position of records_[0]
+  std::int64_t first_ = 0;       // the position of records_[0]
   History history_ = std::make_shared<const std::vector<Timeline>>(1);
   LogVolume volume_;
   SyncedDisk disk_;

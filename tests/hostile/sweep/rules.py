@@ -149,8 +149,8 @@ RULES = [
          lambda f: f.has("relay", "on_missing_offset", "latest") and f.hit("relay", ENDS)),
     Rule("`on_stale: any`", SESSION, lambda f: f.has("query-router", "on_stale", "any")),
 
-    Rule("`deduplicate: false` applies a repeated write again", f"exactly-once linearizability {SESSION}",
-         lambda f: f.has(STORES, "deduplicate", False)),
+    Rule("Without `deduplicate`, a repeated write is applied again", f"linearizability {SESSION}",
+         lambda f: f.repeats_calls() and f.has(KEYED_STORES, "deduplicate", None, False)),
     Rule("`flush_delay` acknowledges a write that is only in memory", f"{MIGRATED} {EVENTS}",
          lambda f: f.has("database", "flush_delay") and f.hit("database", ENDS)),
     Rule("`idempotent: false` applies every attempt of a call",

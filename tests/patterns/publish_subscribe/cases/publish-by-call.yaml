@@ -1,5 +1,5 @@
 orrery: 1
-title: A call publishes one message, however often it is retried and whichever broker leads
+title: With idempotency keys, a call publishes one message, however often it is retried and whichever broker leads
 run_for: 10s
 system:
   user: { kind: client, arrivals: constant rate=40/s, operation: order, calls: { shop: { timeout: 8s } } }
@@ -11,8 +11,8 @@ system:
       news: { topic: mails, timeout: 100ms, retry: { max_attempts: 50, backoff: 20ms..100ms } }
       audit: { timeout: 100ms, retry: { max_attempts: 50, backoff: 20ms..100ms } }
   controller: { kind: controller, count: 3 }
-  news: { kind: broker, count: 3, topics: [orders, mails], partitions: 3, replication_factor: 3, heartbeat: 100ms, session: 500ms, initial_delay: 100ms, calls: { controller: { timeout: 200ms, balance: leader } } }
-  audit: { kind: topic }
+  news: { kind: broker, deduplicate: true, count: 3, topics: [orders, mails], partitions: 3, replication_factor: 3, heartbeat: 100ms, session: 500ms, initial_delay: 100ms, calls: { controller: { timeout: 200ms, balance: leader } } }
+  audit: { kind: topic, deduplicate: true }
   mailer: { kind: consumer, subscribes_to: news/mails, start_from: earliest, heartbeat: 200ms }
   packer: { kind: consumer, subscribes_to: news/orders, start_from: earliest }
   auditor: { kind: subscriber, subscribes_to: audit }
