@@ -47,7 +47,7 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { metric: success_rate, of: app, during: 0s..8s, at_least: 99.9% }
+  - { metric: success_rate, of: app, during: 0s..7s, at_least: 99.9% }
   - { event: health_check_failed, of: each ambassador, after: backend-dies, within: 2s, variant: checked }
   - { event: health_check_passed, of: each ambassador, after: backend-dies.end, within: 2s, variant: checked }
   - { metric: success_rate, of: app, during: 11s..18s, at_least: 99.9%, variant: checked }

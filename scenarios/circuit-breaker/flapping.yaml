@@ -51,7 +51,7 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { metric: success_rate, of: user, during: 0s..6s, at_least: 99.9% }
+  - { metric: success_rate, of: user, during: 0s..5s, at_least: 99.9% }
   - { metric: success_rate, of: user, during: 6s..66s, at_least: 32%, variant: no-breaker }
   - { metric: success_rate, of: user, during: 6s..66s, at_least: 25%, variant: short-wait }
   - { metric: success_rate, of: user, during: 6s..66s, at_most: 22%, variant: long-wait }

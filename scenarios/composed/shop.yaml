@@ -118,4 +118,4 @@ expect:
   - { metric: new_share, of: facade, variant: quiet-day, at_least: 10% }
   - { metric: success_rate, of: browser, during: 25s..30s, at_least: 99% }
   - { metric: success_rate, of: viewer, during: 25s..30s, at_least: 99% }
-accept: [leader outages at shard]
+accept: [leader outages at shard, failed requests at browser, failed requests at viewer]

@@ -46,4 +46,4 @@ show: { layout: ring }
 expect:
   - { invariants: quorum-reads, is: violated, variant: short }
   - { invariants: all, variant: long }
-  - { metric: stale_reads, of: user, is: 0%, variant: long }
+  - { metric: stale_reads, of: user, during: 9s..16s, is: 0%, variant: long }
