@@ -692,8 +692,10 @@ class _Process:
         self.has_failed = True
         import traceback
         frames = traceback.extract_tb(error.__traceback__)
-        text = "".join(traceback.format_exception_only(type(error), error))
         summary = str(error) if isinstance(error, _Mistake) else f"{type(error).__name__}: {error}".rstrip(": ")
+        # For a missing module, Python would advise a virtual environment, which a node cannot use.
+        text = (f"{summary}\n" if isinstance(error, ModuleNotFoundError)
+                else "".join(traceback.format_exception_only(type(error), error)))
         is_misuse = frames[-1].filename == _SOURCE and not isinstance(error, SyntaxError)
         advice = _advice(error, all(frame.filename == _SOURCE for frame in frames))
         self.exit("invalid-action" if is_misuse else "exception", summary, frames,
