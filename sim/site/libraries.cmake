@@ -34,6 +34,7 @@ file(GLOB parser ${deps}/yaml-cpp/src/*.cpp)
 list(FILTER parser EXCLUDE REGEX "/(binary|convert|emit[a-z]*|memory|node[a-z_]*|ostream_wrapper|parse)[.]cpp$")
 web_library(yaml yaml-cpp ${deps}/yaml-cpp/include ${parser})
 set_target_properties(web_yaml PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+target_compile_options(web_yaml PRIVATE -Oz)
 
 # Random123 refuses processors that it does not know. For 32-bit Arm it uses plain C.
 file(RELATIVE_PATH random123 ${generated}/Random123 ${deps}/random123/include)

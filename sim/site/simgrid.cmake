@@ -23,6 +23,7 @@ list(FILTER sources EXCLUDE REGEX "automaton|memory_map|parmap|xbt_replay|Contex
 list(TRANSFORM sources PREPEND ${simgrid}/)
 
 web_library(simgrid PkgConfig::simgrid ${simgrid}/include ${sources})
+target_compile_options(web_simgrid PRIVATE -Oz)  # every visitor downloads it, but most runs hardly use it
 target_include_directories(web_simgrid PRIVATE ${generated} ${simgrid} ${simgrid}/src/include ${simgrid}/src/smpi/include)
 target_link_libraries(web_simgrid PRIVATE Boost::headers)
 target_compile_options(web_simgrid PRIVATE -fno-strict-aliasing)
