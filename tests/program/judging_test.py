@@ -15,7 +15,8 @@ class Triggers(NodeTest):
     def restarts(self, trigger, on_request):
         self.scenario(f"disk: {{ sync: 5ms }}, trigger: {{ for: 30ms, {trigger} }}", client=STEADY_CLIENT)
         self.node(PRINTS_RESTARTS + f"    async def on_request(self, request): {on_request}")
-        return [float(line.split()[1]) for line in self.prints("--set=accept=[failed requests]") if line.startswith("restart")]
+        lines = self.prints("--set=accept=[failed requests]")
+        return [float(line.split()[1]) for line in lines if line.startswith("restart")]
 
     @suite.long
     def test_each_point_follows_only_its_own_action(self):
