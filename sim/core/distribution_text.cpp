@@ -111,11 +111,11 @@ Read<Distribution> make_pareto(const Arguments& arguments, const ValueFiles&) {
   if (!scale) return tl::unexpected(scale.error());
   return number(arguments, "shape", true).map([&](double shape) { return Distribution::pareto(*scale, shape); });
 }
+// Outside this range, a Weibull mean overflows and a gamma quantile loses precision.
+constexpr Parameter kShape{"shape", ParameterType::number, "", "0.01..1000000", ""};
 // For a family whose mean is proportional to its scale.
 template <Distribution (*family)(double scale, double shape)>
 Read<Distribution> make_scaled(const Arguments& arguments, const ValueFiles&) {
-  // Outside this range, a Weibull mean overflows and a gamma quantile loses precision.
-  constexpr Parameter kShape{"shape", ParameterType::number, "", "0.01..1000000", ""};
   const bool has_mean = arguments.contains("mean");
   if (has_mean == arguments.contains("scale"))
     return tl::unexpected(ValueError{"expected shape= with exactly one of mean= and scale="});
