@@ -414,7 +414,8 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
     if (std::string error = find_platform_error(scenario); !error.empty()) return tl::unexpected(std::move(error));
   const auto hosts = hosts_of(scenario);
   if (!hosts) return tl::unexpected(error_in(scenario, hosts.error(), {}, place_of_network(scenario)));
-  const SystemGraph& system = system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values);
+  const ParameterValues no_values;
+  const SystemGraph& system = system_of(scenario.groups.empty() ? no_values : scenario.groups.front().values);
   Monitor monitor(system);
   if (std::string error = request.starts_programs ? unbound_group_error(scenario) : ""; !error.empty())
     return tl::unexpected(std::move(error));
