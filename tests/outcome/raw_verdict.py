@@ -301,7 +301,10 @@ class RawRun:
 
     def repeated_effects(self) -> Iterator[Harm]:
         for group in self.system.performers:
-            yield from harm("repeated effects", [group], repeats(Counter(write for write, _ in self.arrivals(group))))
+            # A handler also handles an event that it recognises, but without acting on it.
+            writes = ([one.c for one in self.find(group, "acted_on")] if self.kind(group) == "event-handler"
+                      else [write for write, _ in self.arrivals(group)])
+            yield from harm("repeated effects", [group], repeats(Counter(writes)))
         for view in self.system.of_kind("read-model"):
             yield from harm("repeated effects", [view], sum(one.a > 1 for one in self.find(view, "projected")))
 
@@ -325,7 +328,9 @@ class RawRun:
             is_ordered = self.kind(source) != "topic" and self.kind(consumer) != "relay"
             lost, waiting = set(), set()
             for lane in lanes.values():
-                finished = [one.id for write, one in lane if write in done and is_ordered]
+                # A later copy of a processed message does not show that the reader has come so far.
+                first_copies = dict(reversed(lane))
+                finished = sorted(one.id for write, one in first_copies.items() if write in done and is_ordered)
                 for write, one in lane:
                     is_passed = bool(finished) and finished[0] < one.id < finished[-1]
                     (lost if is_passed or self.is_erased(one) else waiting).add(write)
