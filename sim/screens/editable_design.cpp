@@ -66,7 +66,7 @@ class EditableDesign final : public Editable {
   gui::PartForm form(const Item& item) const override {
     if (item.id == kSettingsItem) return {.title = item.title, .fields = challenge::open_fields(task_, design_)};
     const challenge::Placed& placed = design_.placed.at(position_of(item));
-    return {item.title, placed.part->help, {}, challenge::fields_of(design_, placed)};
+    return {item.title, placed.part->help, {}, challenge::form_of(task_, design_, placed)};
   }
 
   Changed with_value(const Item& /*item*/, const gui::SettingChange& change) const override {

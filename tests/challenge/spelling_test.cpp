@@ -235,10 +235,11 @@ TEST_CASE("a part is found although a nearer step would shut it out", "[slow]") 
 }
 
 TEST_CASE("an open setting at its default can add the section around it") {
-  const Challenge challenge = shipped("election-night");
-  for (const std::string section : {"{ scale_down: {} }", "{ scale_down: { stabilization: 5min } }"})
-    CHECK(receipt_of(design_of(challenge, with_one(challenge.start, "start_time: 5s",
-                                                   "start_time: 5s, autoscale: " + section))) == "price 0");
+  const std::string open = "settings:\n  - { path: system.web.calls.stock.retry.max_attempts, label: It, range: 1..9 }\n";
+  const Challenge challenge = read_challenge_text(with_one(kText, "settings:\n", open), "shop.yaml").value();
+  for (const std::string section : {"{}", "{ max_attempts: 3 }"})
+    CHECK(receipt_of(design_of(challenge, with_one(challenge.start, "stock: { timeout: 2s }",
+                                                   "stock: { timeout: 2s, retry: " + section + " }"))) == "price 0");
 }
 
 TEST_CASE("an open setting that is left out has its default, and costs what that value costs") {

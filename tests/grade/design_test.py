@@ -157,9 +157,10 @@ class DesignTest(ProgramTest):
         result = self.grade(lucky, "--private-seeds=1..200")
         self.assertIn("10 of 10 points at the public seeds", result["withoutForbidden"])
 
-    def test_a_solution_may_beat_the_best_price(self) -> None:
+    def test_a_best_price_that_a_solution_beats_is_an_error(self) -> None:
         self.write("shop.yaml", CHALLENGE.replace("best_price: 2", "best_price: 3"))
-        self.assertIn("warning: best_price is 3", self.orrery("validate", "shop.yaml").stderr)
+        self.assertRegex(self.orrery("validate", "shop.yaml", codes=(2,)).stderr,
+                         r"shop.yaml:12:1: error: best_price is 3, .* costs 2")
 
     def test_the_handout_is_enough_to_solve_it(self) -> None:
         self.orrery("exercise", "shop.yaml", "mine")

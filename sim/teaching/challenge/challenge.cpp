@@ -9,7 +9,9 @@
 
 #include "analysis/moves/catalogue.h"
 #include "core/value_text.h"
+#include "input/installation.h"
 #include "scenario/document/check_form.h"
+#include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/stored_text.h"
@@ -27,9 +29,21 @@ std::int64_t integer_at(const YamlNode& map, std::string_view key) {
   return read_integer(text_at(map, key)).value_or(0);
 }
 
+// The number of the version that froze the challenge; empty unless that is another version than this one.
+std::string earlier_version_of(const YamlNode& root, const std::string& path) {
+  if (child(root, kFrozenByKey) != nullptr) return text_at(root, kFrozenByKey);
+  const std::filesystem::path file = path;
+  if (file.filename() != teaching::kChallengeFile) return {};
+  const auto number_of = [](std::string_view version) { return std::string(version.substr(0, version.find(' '))); };
+  const std::string frozen = file_text((file.parent_path() / teaching::kFrozenFile).string()).value_or("");
+  const std::string number = number_of(text_at(parse_map(frozen).value_or(empty_map()), "orrery_version"));
+  return number == number_of(program_version()) ? "" : number;
+}
+
 // A frozen challenge cannot be corrected, so it keeps the settings that are now refused.
-void mark_if_stored(YamlNode& start, const Challenge& challenge) {
+void mark_if_stored(YamlNode& start, const Challenge& challenge, const YamlNode& root) {
   if (std::error_code error;
+      child(root, kFrozenByKey) != nullptr ||
       std::filesystem::exists(std::filesystem::path(challenge.path).replace_filename(teaching::kFrozenFile), error))
     if (const auto marked = parse_map(stored_text(document_yaml(start)));
         marked && child(*marked, kStoredKey) != nullptr)
@@ -50,7 +64,7 @@ YamlNode read_start(const Challenge& challenge, const YamlNode& root, Reporter& 
                      fmt::format("start: expected {}, found {}", one_of(allowed), in_quotes(entry.key)),
                      "faults and goals belong to the stages");
   }
-  mark_if_stored(start, challenge);
+  mark_if_stored(start, challenge, root);
   report_errors(start, given.place, reporter);
   return start;
 }
@@ -216,7 +230,11 @@ tl::expected<Challenge, std::string> read_challenge_text(const std::string& text
   Challenge challenge;
   challenge.name = std::filesystem::path(path).stem().string();
   challenge.path = path;
+  const std::string frozen_by = earlier_version_of(*root, path);
   challenge.source = text;
+  if (!frozen_by.empty())
+    challenge.source = with_yaml_value(text, {kFrozenByKey}, scalar_yaml(frozen_by)).value_or(text);
+  challenge.has_fixed_parts = frozen_by.starts_with("0.4.");
   challenge.title = text_at(*root, "title");
   challenge.brief = text_at(*root, "brief");
   challenge.explanation = text_at(*root, "explanation");

@@ -14,6 +14,9 @@
 namespace orrery::challenge {
 
 inline constexpr const char* kDesignFile = "design.yaml";
+// Orrery adds this key to a challenge that an earlier version froze, so that every copy keeps the rules of that
+// version.
+inline constexpr const char* kFrozenByKey = "x-frozen-by";
 inline constexpr std::int64_t kPriceMax = 1'000'000;
 
 // A card or a line.
@@ -68,7 +71,8 @@ struct Challenge {
   std::vector<Part> parts;
   std::vector<OpenSetting> settings;
   std::vector<Stage> stages;
-  YamlNode start_tree;  // `start`, parsed
+  YamlNode start_tree;           // `start`, parsed
+  bool has_fixed_parts = false;  // only the policies of moves are free, as in version 0.4
 };
 
 // The errors are text to show, with their locations and a final newline.

@@ -23,7 +23,9 @@ EditedText without_part(const Challenge& challenge, const Design& design, std::s
 
 // The forms. A field's path is complete, as in "system.web.calls.stock.timeout", and its label is short.
 std::vector<gui::SettingField> fields_of(const Design& design, const Placed& placed);
-// Those open settings that the design has. A label includes the range and the price.
+// The part's form: the open settings that concern it, and then its other fields.
+std::vector<gui::SettingField> form_of(const Challenge& challenge, const Design& design, const Placed& placed);
+// Those open settings that the design may change. A label includes the range and the price.
 std::vector<gui::SettingField> open_fields(const Challenge& challenge, const Design& design);
 // Fails on an invalid or forbidden value.
 EditedText with_value(const Challenge& challenge, const Design& design, const gui::SettingChange& change);

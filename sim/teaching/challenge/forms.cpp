@@ -8,6 +8,8 @@
 #include "scenario/language/settings.h"
 #include "teaching/challenge/edits.h"
 #include "teaching/challenge/offers.h"
+#include "teaching/challenge/owners.h"
+#include "teaching/challenge/trees.h"
 
 namespace orrery::challenge {
 
@@ -38,12 +40,26 @@ std::vector<gui::SettingField> fields_of(const Design& design, const Placed& pla
   return fields;
 }
 
+std::vector<gui::SettingField> form_of(const Challenge& challenge, const Design& design, const Placed& placed) {
+  std::vector<gui::SettingField> fields = open_fields(challenge, design);
+  std::erase_if(fields, [&](const gui::SettingField& field) {
+    const auto open = std::ranges::find(challenge.settings, design.names.given_path(field.path), &OpenSetting::path);
+    return !belongs_to(challenge, *open, placed, design.names) &&
+           std::ranges::count(placed.groups, spot_of_path(field.path).group) == 0 &&
+           std::ranges::none_of(placed.tunable, [&](const std::string& path) { return overlap(path, field.path); });
+  });
+  for (gui::SettingField& field : fields_of(design, placed))
+    if (std::ranges::count(challenge.settings, design.names.given_path(field.path), &OpenSetting::path) == 0)
+      fields.push_back(std::move(field));
+  return fields;
+}
+
 std::vector<gui::SettingField> open_fields(const Challenge& challenge, const Design& design) {
   std::vector<gui::SettingField> fields;
   for (const OpenSetting& open : challenge.settings) {
     const std::string path = design.names.own_path(open.path);
     const auto setting = find_setting(design.tree, path);
-    if (!setting) continue;
+    if (!setting || !is_unlocked(challenge, open, design.placed, design.names)) continue;
     gui::SettingField& field = fields.emplace_back(gui::fieldOf(
         setting->parameter != nullptr ? *setting->parameter : Parameter{"", ParameterType::text, "", "", ""}));
     field.path = path;

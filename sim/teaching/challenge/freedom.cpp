@@ -56,7 +56,8 @@ std::vector<FreeValue> free_policies(const Challenge& challenge, const Part& par
   std::vector<FreeValue> values;
   for (const auto& [path, value] : choice.overrides) {
     const std::vector<Parameter> declared = declarations_at(tree, path);
-    const bool has_numbers = !is_word(declared.front()) || (is_list(declared.front()) && has_digit(value));
+    const bool has_numbers =
+        !is_word(declared.front()) || (is_list(declared.front()) && has_digit(value) && !challenge.has_fixed_parts);
     if (!has_numbers || std::ranges::any_of(declared, may_name_file) ||
         is_fixed(challenge, part, spot_of_path(path).group))
       continue;
@@ -209,6 +210,7 @@ bool only_sets_values(const YamlNode& tree, const Choice& choice) {
 std::vector<FreeValue> free_values(const Challenge& challenge, const Part& part, const Choice& choice,
                                    const YamlNode& before, const YamlNode& after) {
   if (part.move != nullptr && only_sets_values(before, choice)) return free_policies(challenge, part, choice, before);
+  if (challenge.has_fixed_parts) return {};
   return NumberFinder(challenge, part, before, after).find();
 }
 

@@ -10,37 +10,13 @@
 #include "scenario/language/settings.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/quantities.h"
+#include "teaching/challenge/sample.h"
 #include "teaching/challenge/stage.h"
 #include "teaching/challenge/trees.h"
 
 namespace orrery::challenge {
 
 namespace {
-
-// Parts can go on the lines that other parts add, so the designs never end.
-constexpr std::size_t kSampleMax = 100;
-
-// The start, and for each part and place one design that has it.
-struct Sample {
-  std::vector<YamlNode> trees;
-  std::set<std::pair<std::string, std::string>> uses = {};  // a part's id, and the text of a spot or nothing
-};
-
-Sample sample_of(const Challenge& challenge) {
-  Sample sample{{challenge.start_tree}};
-  for (std::size_t i = 0; i < std::min(sample.trees.size(), kSampleMax); ++i) {
-    const System system = system_from(sample.trees[i]);
-    for (const Part& part : challenge.parts)
-      for (const Choice& offer : offers_of(challenge, system, part)) {
-        if (sample.uses.contains({part.id, offer.spot.text()})) continue;
-        auto tree = overridden(system.tree, offer.overrides);
-        if (!tree || !load_tree(*tree)) continue;
-        sample.uses.insert({{part.id, offer.spot.text()}, {part.id, ""}});
-        sample.trees.push_back(*std::move(tree));
-      }
-  }
-  return sample;
-}
 
 void check_part(const Part& part, const Sample& sample, Reporter& reporter) {
   std::string why;
@@ -49,7 +25,9 @@ void check_part(const Part& part, const Sample& sample, Reporter& reporter) {
   else if (const auto loaded = overridden(sample.trees.front(), part.overrides).and_then(load_tree); !loaded)
     why = loaded.error();
   for (const Spot& spot : part.spots.empty() ? std::vector{Spot()} : part.spots)
-    if (!sample.uses.contains({part.id, spot.text()}))
+    if (std::ranges::none_of(sample.uses, [&](const Sample::Use& use) {
+          return use.part == &part && (part.spots.empty() || use.choice.spot == spot);
+        }))
       reporter.error(part.place,
                      fmt::format("the part {} never fits {}", in_quotes(part.id),
                                  part.spots.empty() ? "this system" : spot.text()),

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <array>
 
+#include "core/value_text.h"
 #include "editing/knob_values.h"
 #include "scenario/document/yaml_nodes.h"
+#include "teaching/challenge/normal_form.h"
 #include "text/ascii.h"
 #include "text/words.h"
 
@@ -25,6 +27,10 @@ bool are_between(const std::vector<std::string_view>& items, const std::string& 
              return !has_digit(item) || is_between(&declared, std::string(ascii::trimmed(item)), low, high);
            });
   });
+}
+
+std::string normal_text(const Setting& setting, const std::string& value) {
+  return setting.parameter != nullptr ? normal_value(*setting.parameter, value_node(value)) : value;
 }
 
 }  // namespace
@@ -54,6 +60,17 @@ bool is_between(const Parameter* declared, const std::string& value, const std::
 std::string value_or_default(const YamlNode& tree, const std::string& path, const Setting& setting) {
   return gui::givenValue(tree, path)
       .value_or(setting.parameter != nullptr ? std::string(setting.parameter->default_text) : "");
+}
+
+bool is_same_value(const Setting& setting, const std::string& one, const std::string& other) {
+  return normal_text(setting, one) == normal_text(setting, other);
+}
+
+std::int64_t price_of_change(const OpenSetting& open, const Setting& setting, const std::string& before,
+                             const std::string& after) {
+  if (is_same_value(setting, before, after)) return 0;
+  const auto from = read_integer(normal_text(setting, before)), to = read_integer(normal_text(setting, after));
+  return open.price * (from && to ? std::clamp<std::int64_t>(*to - *from, 0, kPriceMax) : 1);
 }
 
 }  // namespace orrery::challenge

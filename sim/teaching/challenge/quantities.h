@@ -2,6 +2,7 @@
 #pragma once
 
 #include "scenario/language/settings.h"
+#include "teaching/challenge/challenge.h"
 
 namespace orrery::challenge {
 
@@ -14,5 +15,8 @@ bool is_list(const Parameter& parameter);
 bool is_between(const Parameter* declared, const std::string& value, const std::string& low, const std::string& high);
 // The value that the tree gives the setting, or else its default.
 std::string value_or_default(const YamlNode& tree, const std::string& path, const Setting& setting);
+bool is_same_value(const Setting& setting, const std::string& one, const std::string& other);
+std::int64_t price_of_change(const OpenSetting& open, const Setting& setting, const std::string& before,
+                             const std::string& after);
 
 }  // namespace orrery::challenge

@@ -160,7 +160,7 @@ class Search {
   }
 
   std::vector<Step> possible_steps() {
-    StepMaker maker(challenge_, now_.system, now_.normal, now_.goal, now_.result.refusals);
+    StepMaker maker(challenge_, now_.system, now_.normal, now_.result.placed, now_.goal, now_.result.refusals);
     now_.result.setters.clear();
     for (const Part& part : challenge_.parts)
       for (const Choice& offer : offers_of(challenge_, now_.system, part)) {
@@ -187,7 +187,7 @@ class Search {
 // Settles the values that a part writes and the goal leaves out. A design runs without such a decision of a move, as
 // its text says. But the part brings a value that it cannot work without, that describes its machines, or that the
 // author wrote: the default could be better than what the price pays for.
-void settle_omissions(Progress& end) {
+void settle_omissions(const Challenge& challenge, Progress& end) {
   const YamlNode before = end.normal;
   for (const Difference& one : differences(before, end.goal->normal)) {
     const Part* part = part_behind_omission(end, one);
@@ -196,7 +196,8 @@ void settle_omissions(Progress& end) {
     YamlNode tree = end.system.tree;
     copy_value(tree, empty_map(), one.keys);
     const auto is_brought = [](const Parameter& setting) { return is_circumstance(setting) || is_resource(setting); };
-    if (part->move != nullptr && std::ranges::none_of(declared, is_brought) && load_tree(tree)) {
+    const bool may_omit = part->move != nullptr && !challenge.has_fixed_parts;
+    if (may_omit && std::ranges::none_of(declared, is_brought) && load_tree(tree)) {
       end.normal = normal_form(tree);
       end.system = system_from(std::move(tree));
     } else if (yaml_at(end.goal->expanded, one.keys) == nullptr) {
@@ -271,7 +272,7 @@ Rebuilt rebuild(const Challenge& challenge, const YamlNode& wanted, const std::o
         end.result.name_error = loaded.error();
     }
   }
-  settle_omissions(end);
+  settle_omissions(challenge, end);
   return in_own_names(std::move(end), wanted);
 }
 

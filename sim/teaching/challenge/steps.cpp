@@ -8,6 +8,7 @@
 #include "editing/knob_values.h"
 #include "scenario/document/yaml_nodes.h"
 #include "teaching/challenge/normal_form.h"
+#include "teaching/challenge/owners.h"
 #include "teaching/challenge/quantities.h"
 #include "teaching/challenge/trees.h"
 #include "text/quoted.h"
@@ -18,16 +19,6 @@ namespace {
 
 // It bounds the size of a system whose parts are free.
 constexpr std::int64_t kUnitsMax = 32;
-
-// For how many units a change of an open setting is paid.
-std::int64_t units_between(const Setting& setting, const std::string& before, const std::string& after) {
-  const auto normal = [&](const std::string& text) {
-    return setting.parameter != nullptr ? normal_value(*setting.parameter, value_node(text)) : text;
-  };
-  if (normal(before) == normal(after)) return 0;
-  const auto from = read_integer(normal(before)), to = read_integer(normal(after));
-  return from && to ? std::clamp<std::int64_t>(*to - *from, 0, kPriceMax) : 1;
-}
 
 std::vector<std::string> added_groups(const YamlNode& before, const Choice& offer) {
   std::vector<std::string> names;
@@ -52,7 +43,7 @@ std::vector<Step> setting_steps(const OpenSetting& open, const Setting& setting,
   for (const std::string& value : values) {
     const auto changed = overridden(tree, {{open.path, value}});
     if (!changed) continue;
-    const std::int64_t price = units_between(setting, before, value) * open.price;
+    const std::int64_t price = price_of_change(open, setting, before, value);
     Step step{*changed, normal_form(*changed), goal, {.price = price, .tunable = {open.path}}};
     if (price == 0) step.turn = Step::Turn::free_setting;
     if (!differ_at(step.normal, goal->normal, keys_from_path(setting.spelling.declared)))
@@ -135,6 +126,8 @@ void StepMaker::apply_open_settings(Step& step, const Step& suggested) const {
     if (!setting) continue;
     copy_value(step.tree, suggested.tree, setting->keys);
     if (open.price > 0 || !differ_at(normal_, suggested.normal, keys_from_path(setting->spelling.declared))) continue;
+    if (!differ_at(suggested.normal, step.goal->normal, keys_from_path(setting->spelling.declared))) continue;
+    if (!is_unlocked(challenge_, open, placed_) && !belongs_to(challenge_, open, step.placed)) continue;
     if (std::vector<Step> set = setting_steps(open, *setting, step.tree, step.goal); !set.empty())
       step.tree = std::move(set.front().tree);
   }
@@ -162,6 +155,10 @@ void StepMaker::add_setting(const OpenSetting& open) {
   // Writing a default can still add the section around it.
   if (gui::givenValue(system_.tree, open.path) == goal_->value(open.path, *setting)) return;
   std::vector<Step> steps = setting_steps(open, *setting, system_.tree, goal_);
+  if (!steps.empty() && !is_unlocked(challenge_, open, placed_)) {
+    refusals_[open.path] = "it needs " + needed_part_text(challenge_, open);
+    return;
+  }
   if (steps.empty())
     refusals_[open.path] =
         (open.values.empty() && setting->parameter != nullptr && is_list(*setting->parameter) ? "each number must be "

@@ -26,9 +26,14 @@ class StepMaker {
  public:
   using Refusals = std::map<std::string, std::string>;  // by path: why a setting cannot have the goal's value
 
-  StepMaker(const Challenge& challenge, const System& system, const YamlNode& normal, std::shared_ptr<const Goal> goal,
-            Refusals& refusals)
-      : challenge_(challenge), system_(system), normal_(normal), goal_(std::move(goal)), refusals_(refusals) {}
+  StepMaker(const Challenge& challenge, const System& system, const YamlNode& normal, const std::vector<Placed>& placed,
+            std::shared_ptr<const Goal> goal, Refusals& refusals)
+      : challenge_(challenge),
+        system_(system),
+        normal_(normal),
+        placed_(placed),
+        goal_(std::move(goal)),
+        refusals_(refusals) {}
 
   // `chooses_names`: a group that the part adds can stand for one with another name.
   void add_part(const Part& part, const Choice& offer, bool chooses_names);
@@ -45,6 +50,7 @@ class StepMaker {
   const Challenge& challenge_;
   const System& system_;
   const YamlNode& normal_;
+  const std::vector<Placed>& placed_;  // the parts of the system
   std::shared_ptr<const Goal> goal_;
   Refusals& refusals_;
   std::vector<Step> steps_;

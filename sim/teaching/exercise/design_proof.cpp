@@ -94,13 +94,6 @@ class Prover {
 
   void check_best_price(const challenge::Solution& cheapest) {
     if (cheapest.design.price == challenge_.best_price) return;
-    // Students can beat the best price, so one that is too high does no harm.
-    if (cheapest.design.price < challenge_.best_price) {
-      proof_.warnings +=
-          fmt::format("{}: warning: best_price is {}, but the solution {} costs only {}\n", challenge_.path,
-                      challenge_.best_price, in_quotes(cheapest.name), cheapest.design.price);
-      return;
-    }
     proof_.errors += error_at_key(challenge_, "best_price",
                                   fmt::format("best_price is {}, but the cheapest solution, {}, costs {}",
                                               challenge_.best_price, in_quotes(cheapest.name), cheapest.design.price));

@@ -12,6 +12,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "teaching/challenge/freedom.h"
 #include "teaching/challenge/offers.h"
+#include "teaching/challenge/owners.h"
 #include "teaching/challenge/trees.h"
 #include "text/ascii.h"
 #include "text/shell_word.h"
@@ -216,10 +217,13 @@ std::string settings_section(const challenge::Challenge& challenge) {
   std::string text =
       "\n### Settings\n\nThe price of a whole number is for each unit above its first value. Any other price is for a "
       "change.\nThe range of a list applies to each number in it.\n\n";
-  for (const challenge::OpenSetting& one : challenge.settings)
-    text += fmt::format("- {} (price {}): `{}` may be {}\n", one.label, one.price, one.path,
+  for (const challenge::OpenSetting& one : challenge.settings) {
+    const std::string part = challenge::needed_part_text(challenge, one);
+    text += fmt::format("- {} (price {}{}): `{}` may be {}\n", one.label, one.price,
+                        part.empty() ? "" : ", only with " + part, one.path,
                         one.values.empty() ? fmt::format("from {} to {}", one.low, one.high)
                                            : fmt::format("`{}`", fmt::join(one.values, "` or `")));
+  }
   return text;
 }
 
