@@ -102,8 +102,8 @@ hints:
   - Add an autoscaler, and watch when requests fail. Is an instance missing, starting or leaving at that moment?
   - The spare capacity must last until a new instance is ready. Which signal rises only if more instances would help?
   - >-
-    Scale on CPU with a target of 35%, and wait 30 s before scaling down. Add the smaller image, the readiness probe
-    and the delayed shutdown.
+    Add the autoscaler on CPU. Open the autoscaler, and set "Target for the CPU" to 35% and "Wait before scaling down"
+    to 30 s. Add the smaller image, the readiness probe and the delayed shutdown.
 explanation: |
   An autoscaler reacts to load that has already arrived. The headroom below its target must carry the growth until new
   instances are ready, so a fast start saves money all night.

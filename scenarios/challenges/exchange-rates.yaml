@@ -92,7 +92,8 @@ stages:
 hints:
   - Try a second instance, and count the calls to the feed. What would the two instances have to agree on?
   - One instance should hold a lease while the other waits. A frozen holder does not know that its lease has expired, so the store must refuse its write. A short lease also expires when only the network stumbles.
-  - Put leader election with fencing on updater, and set the lease duration to 8 s.
+  - >-
+    Put leader election with fencing on updater. Open the leader election, and set "Lease duration" to 8 s.
 explanation: |
   This is leader election. The instances compete for a lease in etcd, and only its holder works. When the holder stops
   renewing the lease, the other instance takes over.

@@ -81,7 +81,9 @@ stages:
 hints:
   - Watch the second stage. One machine handles 50 queries a second. If you add machines, which of them gets the new samples?
   - Hashing spreads consecutive numbers over all machines. Now watch the third stage. How many machines work on one rack?
-  - Apply Shards twice to get four machines. Choose the placement "slots", and let 15 consecutive samples share a hash.
+  - >-
+    Put shards on samples twice, to get four machines. Open Settings, and set "Placement" to slots and "Consecutive
+    samples that share a hash" to 15.
 explanation: |
   Each shard owns some of the keys. Shards therefore share the writes, and a broken one affects only its own samples.
 

@@ -90,8 +90,8 @@ hints:
     A call to a dead server waits for its whole timeout, even if another server has taken over. In the rush, the
     database works on bookings whose riders have already given up.
   - >-
-    Give the call to maps a fallback, and a circuit breaker or a small bulkhead. Add synchronous standbys, and let
-    trips time out and retry. Then shed load at the gateway, or keep its queue short.
+    Put a circuit breaker and a fallback on the line from eta to maps. Put a standby on database, and choose synchronous
+    commit. Put a timeout and a retry on the line from trips to database. Then put load shedding on gateway.
 explanation: |
   An arrival time is optional, so a fallback can replace it. A circuit breaker or a bulkhead also keeps most calls away
   from maps while it is slow. Some riders get no arrival time.

@@ -126,8 +126,9 @@ hints:
     A wrong fare is not an error, so only a comparison reveals it. The facade must hide one hung server, or the rollout
     blames the release. A charge that timed out may still succeed, so either finish that booking later or cancel all of it.
   - >-
-    Use a canary that begins with shadow traffic, hedge the calls to fares, and make four shards. Then charge through
-    a topic, with idempotency keys. A cheaper way is a saga with a bulkhead, which retries quickly and only on status 500.
+    Put a canary on rollout, and choose the steps that begin with shadow. Put hedging on the line from facade to fares.
+    Put shards on seats, and choose 4 shards. Add the saga, and put a bulkhead and a retry on the line from website to
+    payments. Open the retry, click "More settings", and set "Retry on" to 500 and "Retry backoff" to 10ms..50ms.
 explanation: |
   Shadow traffic finds wrong fares before anyone sees them, and a guarded canary finds a slow release while it has few
   users. Both delay the move. Guards cannot tell a bad server from a bad release, so the facade must try another server

@@ -79,8 +79,9 @@ stages:
 hints:
   - Watch the second stage. Two tax servers are healthy, but the checkout never tries again. Where else could that logic run?
   - A proxy beside the checkout can repeat a call. Which call is safe to repeat, and how long does it take on a slow day?
-  - Put an ambassador on the line from checkout to tax, and set its timeout to 400 ms. Then put a retry budget on the
-    line from the proxy to tax.
+  - >-
+    Put an ambassador on the line from checkout to tax. Open the ambassador, and set "Timeout of each attempt at tax" to
+    400 ms. Then put a retry budget on the line from tax-proxy to tax.
 explanation: |
   An ambassador is a proxy beside each instance of an application. It adds timeouts, retries and outlier detection
   without a change to the code. A tax lookup is safe to repeat. A charge is not, because a call that times out may

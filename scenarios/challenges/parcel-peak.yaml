@@ -112,8 +112,8 @@ hints:
     Many reads of different parcels and many reads of one parcel are different problems. A second attempt helps when
     one server hangs, but only adds load when all of them are slow.
   - >-
-    Send texts through a topic. Use a read model of four instances, or four shards with a shared cache. Look up
-    addresses through an ambassador or with hedging, and wait about 300 ms before the second attempt.
+    Put a topic on the line from depot to texts. Put a read model on parcels, and choose 4 instances. Put hedging on the
+    line from depot to addresses. Open the hedging, and set "Hedge delay" to 300 ms.
 explanation: |
   Shards spread different parcels over several machines, but one famous parcel still loads one shard. A shared cache
   does the opposite: it helps only with repeated reads. A read model handles both, because each instance holds every

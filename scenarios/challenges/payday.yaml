@@ -153,8 +153,8 @@ hints:
     Recording and announcing a wage must be one write. An invalid account fails forever inside the payer, whereas a
     call to a closed bank fails only for a while. These two failures need different amounts of patience.
   - >-
-    Publish from an outbox or an event store, and give the bank idempotency keys. Add dead letters with few attempts,
-    but retry the call to the bank with a long backoff. Elect one leader among the reporters.
+    Add the outbox, and put idempotency keys on bank. Put dead letters on payer. Put a retry on the line from payer to
+    bank. Open the retry, and set "Retry max attempts" to 6. Put leader election on reporter.
 explanation: |
   Writing to the ledger and then to the bus is a dual write, which can stop halfway. With an outbox or event sourcing,
   one write records both the wage and its message. A relay publishes the message when it can.

@@ -107,7 +107,9 @@ stages:
 hints:
   - Watch checkout while mail is down. Which of its three calls must finish before a fan gets an answer?
   - Checkout can announce a sale and move on. Each provider then needs a backlog of its own, and enough workers to clear it. A call that timed out may still have taken effect.
-  - Put a topic on checkout, and add one subscriber for each provider. Give mailer 8 workers, as many as mail has. Put idempotency keys on loyalty.
+  - >-
+    Put a topic on checkout. Put the subscriber for mail and the subscriber for loyalty on sales. Open the subscriber
+    for mail, and set "Workers of mailer" to 8, as many as mail has. Put idempotency keys on loyalty.
 explanation: |
   This is publish/subscribe. Checkout publishes each sale once, and does not know who reads it. The topic keeps a
   backlog for each subscription, so an outage or a rush delays only the provider that cannot keep up. One subscriber for

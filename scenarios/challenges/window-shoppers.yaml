@@ -93,8 +93,9 @@ hints:
   - Watch the second stage. Which requests fill the database, and do they need its very latest data?
   - A cache holds only pages that somebody has already asked for. A store that follows every edit holds them all, but it
     lags behind, and it can fail too.
-  - Add the read model, and give the agents version tokens. Give pages a second instance, and put "Retry elsewhere" on
-    the line from router to pages.
+  - >-
+    Add the read model, and put version tokens on agents. Put "More instances" on pages, and "Retry elsewhere" on the
+    line from router to pages.
 explanation: |
   CQRS separates the model that takes edits from the model that answers queries. The read model prepares a page once for
   each edit, so a visit is cheap and does not need the database. A cache cannot do that here, since few visitors ask
