@@ -107,7 +107,7 @@ test_site() {
     (($# > 0)) || files=(tests/site/{saved_work,links}_test.mjs)
   elif (($# == 0)); then
     node tests/site/fingerprints.mjs build/web/module
-    python3 -B tests/site/secrets_test.py
+    PYTHONPATH=tests/support python3 -B tests/site/secrets_test.py
     files=(tests/site/*_test.mjs)
   fi
   exec node --test --test-concurrency="$jobs" "${files[@]}"

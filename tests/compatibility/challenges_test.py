@@ -57,6 +57,21 @@ class Challenges(ProgramTest):
         self.write("term/challenge.yaml", (self.folder / "term/challenge.yaml").read_text().replace("99%", "9%"))
         self.assertIn("since it was frozen", self.orrery(*grade, codes=(2,)).stderr)
 
+    @suite.slow
+    def test_a_frozen_challenge_and_its_handout_keep_the_rules_of_their_version(self) -> None:
+        released = self.unpack_scenarios(RELEASE) / "challenges/moving-day.yaml"
+        self.write("term/challenge.yaml", released.read_text())
+        self.write("term/frozen.txt", f"exercise_digest: b0b8e14c5aab7629\norrery_version: {VERSION}\n")
+        self.orrery("exercise", "./term", "start")
+        solved = DESIGN.with_name("moving-day.yaml")
+        # Version 0.4 fixed this timeout, so the challenge has no range for it.
+        stalled = ROOT / "tests/challenge/loopholes/moving-day.stalled-backfill.forbidden.yaml"
+        for challenge, design, points in (("./term", solved, 100), ("./term", stalled, 0),
+                                          ("start/term.yaml", stalled, 0)):
+            graded = self.json("grade", challenge, design, "--jobs=1", "--out=out")
+            self.assertEqual(graded["submissions"][0]["points"], points)
+        self.assertEqual({row["exercise_digest"] for row in self.csv("out/grades.csv")}, {"b0b8e14c5aab7629"})
+
     def test_a_folder_of_grades_takes_a_late_design_and_keeps_its_rows_and_files(self) -> None:
         self.unpack_archive(f"grades.challenge.{RELEASE}")
         old = self.csv("grades/grades.csv")

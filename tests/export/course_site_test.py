@@ -130,7 +130,7 @@ class CourseSite(ProgramTest):
         self.assertEqual(set(files), {f"{LIBRARY}challenges/{name}.yaml" for name in ("rush", "first")})
         published = base64.b64decode(files[LIBRARY + "challenges/rush.yaml"])
         self.assertNotIn(b"#", published)
-        self.assertIn(rb"\n\nServe them all.", published)
+        self.assertIn(b"\n\n  Serve them all.", published)
         self.assertIn("private files", self.export("-o", "mine/two", code=2))
 
         self.orrery("exercise", "mine/two/rush.yaml", "original")

@@ -2,7 +2,6 @@
 import base64
 import functools
 import gzip
-import io
 import json
 import os
 import re
@@ -12,8 +11,9 @@ import tarfile
 import tempfile
 import unittest
 import zipfile
-from collections.abc import Iterator
 from pathlib import Path
+
+from nested_data import inner_parts
 
 ROOT = Path(__file__).resolve().parents[2]
 SITE, COURSE = Path(os.environ["ORRERY_SITE"]), ROOT / "tests/site/course"
@@ -25,7 +25,6 @@ SOLUTIONS = [*(path for path in ROOT.glob("tests/exercises/solutions/*.py")
              COURSE / "one/echo/solution.py"]
 DESIGNS = [*ROOT.glob("scenarios/challenges/*.solutions.yaml"), COURSE / "two/rush.solutions.yaml"]
 PRIVATE_SEED = b"918273645"
-BASE64 = re.compile(rb'(?<=[",>=])[\w+/-]{12,}(?==*["<&)])')
 
 
 def pieces_of(program: Path) -> list[bytes]:
@@ -38,19 +37,6 @@ def pieces_of(program: Path) -> list[bytes]:
 
 PIECES = {path.name: pieces_of(path) for path in SOLUTIONS}
 DESIGN_PIECES = {path.name: pieces_of(path)[:2] for path in DESIGNS}
-
-
-def inner_parts(data: bytes) -> Iterator[bytes]:
-    if data.startswith(b"\x1f\x8b\x08"):
-        yield gzip.decompress(data)
-    elif data[257:262] == b"ustar":
-        with tarfile.open(fileobj=io.BytesIO(data)) as archive:
-            yield from (archive.extractfile(member).read() for member in archive if member.isfile())
-    elif data.startswith(b"PK\x03\x04"):
-        with zipfile.ZipFile(io.BytesIO(data)) as archive:
-            yield from map(archive.read, archive.namelist())
-    elif data.lstrip().startswith((b"<", b"{")):
-        yield from (base64.urlsafe_b64decode(run + b"==") for run in set(BASE64.findall(data)) if len(run) % 4 != 1)
 
 
 @functools.cache
@@ -102,9 +88,9 @@ class Secrets(unittest.TestCase):
     def test_the_search_finds_what_is_planted_in_any_part(self) -> None:
         planted = SOLUTIONS[0].read_bytes() + DESIGNS[-1].read_bytes() + PRIVATE_SEED
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        comments = b"".join(b"# " + line + b"\n" for line in planted.splitlines())
+        value = b"x-planted: &planted |\n" + b"".join(b"  # " + line + b"\n" for line in planted.splitlines())
         scenario = (ROOT / "scenarios/circuit-breaker/first-trip.yaml").read_bytes()
-        (folder / "leaky.yaml").write_bytes(scenario + comments)
+        (folder / "leaky.yaml").write_bytes(scenario + value)
         (folder / "course.yaml").write_text(
             "{orrery-course: 1, title: A, units: [{title: B, items: [scenario: leaky.yaml]}]}")
         site = self.export(folder / "course.yaml")  # plants it in index.html

@@ -19,6 +19,7 @@
 #include "scenario/document/text_file.h"
 #include "teaching/exercise/design_file.h"
 #include "teaching/exercise/design_proof.h"
+#include "teaching/exercise/comments.h"
 #include "teaching/exercise/design_task.h"
 #include "teaching/exercise/grade_design.h"
 #include "teaching/exercise/grade_folder.h"
@@ -45,7 +46,7 @@ ExitCode print_task(const exercise::Exercise& exercise) {
   const auto task =
       exercise.challenge ? exercise::design_task(*exercise.challenge, exercise.name) : read_text_file(path);
   if (!task) return refuse("exercise", fmt::format("{}: {}", path, task.error().text));
-  print(*task);
+  print(exercise.challenge ? *task : exercise::markdown_without_comments(*task));
   return ExitCode::held;
 }
 

@@ -27,14 +27,13 @@
 #include "output/digest.h"
 #include "output/output_folder.h"
 #include "scenario/document/text_file.h"
-#include "scenario/document/yaml_nodes.h"
-#include "scenario/document/yaml_writer.h"
 #include "scenario/library.h"
 #include "teaching/challenge/solutions.h"
 #include "teaching/course/catalog.h"
 #include "teaching/course/course_file.h"
 #include "teaching/exercise/hand_out.h"
 #include "teaching/exercise/revision.h"
+#include "teaching/exercise/student_copies.h"
 #include "text/json.h"
 
 namespace orrery::cli {
@@ -75,9 +74,6 @@ std::string base64_of(const std::string& bytes) {
       .append((3 - bytes.size() % 3) % 3, '=');
 }
 
-// A lecturer might note a solution or the private seeds in a comment.
-std::string without_comments(const std::string& yaml) { return document_yaml(parse_map(yaml).value_or(empty_map())); }
-
 // On one line.
 std::string first_sentence(std::string text) {
   std::ranges::replace(text, '\n', ' ');
@@ -108,8 +104,9 @@ class ModuleFiles {
     const fs::path file = path;
     std::string name = scenario.name != scenario.path ? scenario.name : names.add_scenario(file, scenario.directory);
     const fs::path target = fs::path(kModuleLibrary) / (name + ".yaml");
-    add(target, file);
-    add_inputs(scenario, target.parent_path());
+    add(target, file, exercise::scenario_for_students(file, read_text_file(path).value_or(text)));
+    exercise::StudentCopies copies({scenario});
+    add_inputs(scenario, target.parent_path(), copies);
     return name;
   }
 
@@ -117,20 +114,23 @@ class ModuleFiles {
     const fs::path file = exercise::exercise_file(one.name);
     const fs::path folder = fs::path(kModuleLibrary) / "exercises" / site_name;
     const exercise::Sources handout = required(exercise::public_sources(one));
-    files_[folder / exercise::kExerciseFile] = without_comments(read_text_file(file).value_or(""));
-    for (const exercise::Part& part : one.parts) add(folder / part.skeleton, one.folder / part.skeleton);
+    exercise::StudentCopies copies(one);
+    for (const exercise::Part& part : one.parts) add(folder / part.skeleton, one.folder / part.skeleton, copies);
     for (const exercise::Stage& stage : one.stages) {
-      add(folder / stage.file, one.folder / stage.file, stage.text.text);
-      add_inputs(stage.text, (folder / stage.file).parent_path());
+      add(folder / stage.file, one.folder / stage.file, copies);
+      add_inputs(stage.text, (folder / stage.file).parent_path(), copies);
     }
-    if (handout.contains(exercise::kFrozenFile)) add(folder / exercise::kFrozenFile, handout.at(exercise::kFrozenFile));
-    if (handout.contains(exercise::kTaskFile)) add_with_links(exercise::kTaskFile, handout, folder);
+    files_[folder / exercise::kExerciseFile] = required(copies.of(file));
+    if (handout.contains(exercise::kFrozenFile))
+      add(folder / exercise::kFrozenFile, handout.at(exercise::kFrozenFile), copies);
+    if (handout.contains(exercise::kTaskFile)) add_with_links(exercise::kTaskFile, handout, folder, copies);
     for (const auto& [name, source] : handout)
       if (!files_.contains(folder / name)) unlinked.insert(fs::proximate(source));
   }
 
   void add_challenge(const challenge::Challenge& one, const std::string& site_name) {
-    add(fs::path(kModuleLibrary) / "challenges" / (site_name + ".yaml"), one.path, without_comments(one.source));
+    add(fs::path(kModuleLibrary) / "challenges" / (site_name + ".yaml"), one.path,
+        exercise::challenge_for_students(one));
   }
 
   Json json() const {
@@ -143,7 +143,9 @@ class ModuleFiles {
   std::set<std::string> unlinked;   // mentioned in a task, but left out
 
  private:
-  void add(const fs::path& target, const fs::path& source) { add(target, source, content_of(source)); }
+  void add(const fs::path& target, const fs::path& source, exercise::StudentCopies& copies) {
+    add(target, source, required(copies.of(source)));
+  }
 
   void add(const fs::path& target, const fs::path& source, const std::string& content) {
     for (const fs::path& name : {source, fs::canonical(source)})
@@ -161,9 +163,10 @@ class ModuleFiles {
   }
 
   // A mention is not enough, because a task may name the file of the private seeds.
-  void add_with_links(const fs::path& page_name, const exercise::Sources& handout, const fs::path& folder) {
+  void add_with_links(const fs::path& page_name, const exercise::Sources& handout, const fs::path& folder,
+                      exercise::StudentCopies& copies) {
     if (files_.contains(folder / page_name)) return;
-    add(folder / page_name, handout.at(page_name));
+    add(folder / page_name, handout.at(page_name), copies);
     if (page_name.extension() != ".md") return;
     const std::string& text = files_.at(folder / page_name);
     for (const std::string_view opening : {"](", "]: "})
@@ -173,15 +176,15 @@ class ModuleFiles {
         if (text[at] == '<') ++at;
         const fs::path name =
             (page_name.parent_path() / text.substr(at, text.find_first_of(ends, at) - at)).lexically_normal();
-        if (handout.contains(name)) add_with_links(name, handout, folder);
+        if (handout.contains(name)) add_with_links(name, handout, folder, copies);
       }
   }
 
-  void add_inputs(const ScenarioText& scenario, const fs::path& folder) {
+  void add_inputs(const ScenarioText& scenario, const fs::path& folder, exercise::StudentCopies& copies) {
     experiment::InputRecorder recorder;
     if (const auto loaded = load_scenario_text(scenario); !loaded) throw Refusal{loaded.error().str()};
     for (const experiment::InputFile& input : required(recorder.take()))
-      add(folder / fs::path(input.platform).parent_path() / input.name, input.path);
+      add(folder / fs::path(input.platform).parent_path() / input.name, input.path, copies);
   }
 
   std::map<fs::path, std::string> files_;
@@ -311,7 +314,8 @@ class Content {
     Json site{{"home", kCourseAddress}, {"identity", identity_}, {"name", place.file}, {"runs", Json::array()}};
     for (const lesson::Run& run : prepared.lesson.runs) {
       const run_file::RunFile file = required(run_file::RunFile::open(fs::path(prepared.folder) / run.file));
-      const std::string text = required(gui::scenarioOfBranch(file.head()));
+      const std::string text =
+          exercise::scenario_for_students(file.head().path, required(gui::scenarioOfBranch(file.head())));
       site["runs"].push_back({{"scenario", files.add_scenario(file.head().path, text, names)},
                               {"variant", file.head().variant},
                               {"run", file.fingerprint()},

@@ -74,21 +74,19 @@ tl::expected<void, std::string> write_autograder(const Exercise& exercise, const
   if (portable->extension() == ".zip" || !is_archive(*portable) ||
       std::ranges::none_of(list_files(*portable), [](const std::string& name) { return name.ends_with("lib/ld.so"); }))
     return tl::unexpected(fmt::format("{} is not Orrery's portable archive", portable->string()));
-  const auto stages = stage_sources(exercise);
+  const auto stages =
+      stage_sources(exercise).and_then([&](const Sources& sources) { return student_files(exercise, sources); });
   if (!stages) return tl::unexpected(stages.error());
-  Sources sources{
-      {portable->extension() == ".tar" ? "orrery.tar" : "orrery.tar" + portable->extension().string(), *portable}};
-  for (const auto& [name, source] : *stages) sources["exercise" / name] = source;
+  auto archive = output::file_content(*portable);
+  if (!archive) return tl::unexpected(fmt::format("cannot read {}", portable->string()));
   Files files{{"setup.sh", kSetupScript},
               {"run_autograder",
                fmt::format(kRunScript, private_seeds.empty() ? "" : " --private-seeds " + shell_word(private_seeds))}};
   // `orrery validate` accepts a challenge without its solutions only if it is frozen.
   if (exercise.challenge) files[fs::path("exercise") / kFrozenFile] = frozen_file_text(revision_of(exercise).value());
-  for (const auto& [name, source] : sources) {
-    auto content = output::file_content(source);
-    if (!content) return tl::unexpected(fmt::format("cannot read {}", source.string()));
-    files[name] = *std::move(content);
-  }
+  files[portable->extension() == ".tar" ? "orrery.tar" : "orrery.tar" + portable->extension().string()] =
+      *std::move(archive);
+  for (const auto& [name, content] : *stages) files["exercise/" + name] = content;
   return zip_of(files).and_then([&](const std::string& zip) {
     out.write(zip);
     return out.finish();

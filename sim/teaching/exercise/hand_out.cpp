@@ -13,6 +13,7 @@
 #include "scenario/library.h"
 #include "teaching/exercise/design_task.h"
 #include "teaching/exercise/revision.h"
+#include "teaching/exercise/student_copies.h"
 
 namespace orrery::exercise {
 
@@ -59,7 +60,7 @@ bool mentions(std::string_view text, std::string_view name) {
 
 // Never a Python file: every task mentions solution.py, and a lecturer's folder may hold one.
 void add_mentioned(const fs::path& folder, const fs::path& page, const std::vector<fs::path>& names, Sources& sources) {
-  const std::string text = output::file_content(folder / page).value_or("");
+  const std::string text = page_for_students(folder / page).value_or("");
   for (const fs::path& name : names)
     if (name.has_extension() && name.extension() != ".py" &&
         mentions(text, page.has_parent_path() ? name.lexically_relative(page.parent_path()).string() : name.string()) &&
@@ -89,7 +90,7 @@ tl::expected<HandedOut, std::string> write_sources(const Exercise& exercise, con
       handed.withheld.push_back(name);
   if (const auto checked = out.check(); !checked) return tl::unexpected(checked.error());
   for (const auto& [name, source] : sources) {
-    if (const auto text = replaced.find(name); text != replaced.end())
+    if (const auto text = replaced.find(name); text != replaced.end() && text->second != output::file_content(source))
       out.add(name, text->second);
     else
       out.copy(name, source);
@@ -103,7 +104,7 @@ tl::expected<HandedOut, std::string> hand_out_challenge(const Exercise& exercise
   Files files{{challenge::kDesignFile, challenge.start}, {kTaskFile, design_task(challenge, handed_name(exercise))}};
   if (std::error_code error;
       !is_shipped(exercise) && !fs::equivalent(challenge.path, folder / handed_name(exercise), error))
-    files[handed_name(exercise)] = challenge.source;
+    files[handed_name(exercise)] = challenge_for_students(challenge);
   output::OutputFolder out(folder);
   if (const auto checked = out.check(); !checked) return tl::unexpected(checked.error());
   HandedOut handed;
@@ -142,6 +143,19 @@ tl::expected<Sources, std::string> public_sources(const Exercise& exercise) {
   return sources;
 }
 
+tl::expected<Files, std::string> student_files(const Exercise& exercise, const Sources& sources) {
+  std::vector<std::pair<fs::path, fs::path>> ordered(sources.begin(), sources.end());
+  std::ranges::stable_partition(ordered, [](const auto& one) { return one.first != kExerciseFile; });
+  StudentCopies copies(exercise);
+  Files files;
+  for (const auto& [name, source] : ordered) {
+    auto copy = copies.of(source);
+    if (!copy) return tl::unexpected(copy.error());
+    files[name] = *std::move(copy);
+  }
+  return files;
+}
+
 tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const fs::path& folder) {
   const auto published = public_sources(exercise);
   if (!published) return tl::unexpected(published.error());
@@ -156,12 +170,10 @@ tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const fs
     sources.erase(part.skeleton);
     sources[part.file] = exercise.folder / part.skeleton;
   }
-  // The student's own runs must get the grader's verdict.
-  Files marked;
-  for (const Stage& stage : exercise.stages)
-    if (stage.text.text != stage.written) marked[stage.file] = stage.text.text;
   output::OutputFolder out(folder);
-  return write_sources(exercise, sources, marked, out);
+  return student_files(exercise, sources).and_then([&](const Files& files) {
+    return write_sources(exercise, sources, files, out);
+  });
 }
 
 tl::expected<HandedOut, std::string> freeze(const Exercise& exercise, const fs::path& folder) {

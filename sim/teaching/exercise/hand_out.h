@@ -9,6 +9,7 @@
 #include <tl/expected.hpp>
 
 #include "teaching/exercise/exercise.h"
+#include "teaching/exercise/package.h"
 
 namespace orrery::exercise {
 
@@ -19,6 +20,8 @@ using Sources = std::map<std::filesystem::path, std::filesystem::path>;  // by t
 tl::expected<Sources, std::string> stage_sources(const Exercise& exercise);
 // Those, and the task with the files that it mentions: all that a student may see.
 tl::expected<Sources, std::string> public_sources(const Exercise& exercise);
+// The students' copies of these files (student_copies.h).
+tl::expected<Files, std::string> student_files(const Exercise& exercise, const Sources& sources);
 
 // What names a challenge in the student's folder: "challenges/NAME", or else the copy of its file there.
 std::string handed_name(const Exercise& exercise);
@@ -32,7 +35,8 @@ struct HandedOut {
 // skeleton as the solution. If a file of the user's is in the way, it writes none. The error is one line.
 // Of a challenge, it writes the task, the first design and, unless it is shipped, its file.
 tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const std::filesystem::path& folder);
-// Writes the public files as an exercise of its own, which is refused if its stages change.
+// Writes the public files as an exercise of its own, which is refused if its stages change. It is for the teacher, so
+// it has the comments.
 tl::expected<HandedOut, std::string> freeze(const Exercise& exercise, const std::filesystem::path& folder);
 
 }  // namespace orrery::exercise

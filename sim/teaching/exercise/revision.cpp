@@ -10,6 +10,8 @@
 #include "experiment/inputs.h"
 #include "input/installation.h"
 #include "output/digest.h"
+#include "scenario/document/text_file.h"
+#include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "text/ascii.h"
 #include "text/text_encoding.h"
@@ -20,6 +22,9 @@ namespace orrery::exercise {
 namespace fs = std::filesystem;
 
 namespace {
+
+// Its value is the digest of a copy, " of ", and the digest of the original.
+constexpr const char* kCopyKey = "x-copy";
 
 // Git and editors on Windows change the line endings.
 std::string without_returns(std::string text) {
@@ -63,33 +68,55 @@ void remove_prose(YamlNode& section) {
     if (YamlEntry* list = section.find(key)) std::ranges::for_each(list->value.items, remove_prose);
 }
 
-std::string challenge_definition(const challenge::Challenge& challenge) {
-  YamlNode root = parse_map(without_returns(challenge.source)).value_or(YamlNode());
+std::string challenge_definition(const std::string& source) {
+  YamlNode root = parse_map(without_returns(source)).value_or(YamlNode());
+  for (const char* key : {kCopyKey, challenge::kFrozenByKey}) erase(root, key);
   remove_prose(root);
   return canonical_yaml(root);
 }
 
-std::string stage_definition(const Stage& stage) {
-  std::string text = without_returns(stage.written);
+std::string stage_definition(const std::string& written) {
+  std::string text = without_returns(written);
   if (text.ends_with(kStageMark)) text.resize(text.size() - kStageMark.size());
   return text;
 }
 
-tl::expected<std::string, std::string> graded_definition(const Exercise& exercise) {
-  if (exercise.challenge) return challenge_definition(*exercise.challenge);
+tl::expected<std::string, std::string> graded_definition(const Exercise& exercise, const CopyOf& copy_of = {}) {
+  if (exercise.challenge) return challenge_definition(exercise.challenge->source);
+  const auto content_of = [&](const fs::path& file, const std::string& own) {
+    return copy_of ? copy_of(file).value_or(own) : own;
+  };
   std::string text;
   for (const Part& part : exercise.parts) text += fmt::format("group {} {}\n", part.group, part.file);
   for (const Stage& stage : exercise.stages) {
     text += fmt::format("stage {} {} {} {}\n", stage.id, stage.points, experiment::seeds_text(stage.seeds),
-                        short_digest(stage_definition(stage)));
+                        short_digest(stage_definition(content_of(exercise.folder / stage.file, stage.written))));
     experiment::InputRecorder recorder;
     load_scenario_text(stage.text);
     const auto inputs = recorder.take();
     if (!inputs) return tl::unexpected(inputs.error());
     for (const experiment::InputFile& input : *inputs)
-      text += fmt::format("input {}\n", short_digest(without_returns(output::file_content(input.path).value_or(""))));
+      text += fmt::format(
+          "input {}\n",
+          short_digest(without_returns(content_of(input.path, output::file_content(input.path).value_or("")))));
   }
   return text;
+}
+
+std::string main_text(const Exercise& exercise) {
+  return exercise.challenge ? exercise.challenge->source : read_text_file(exercise_file(exercise.name)).value_or("");
+}
+
+// `text` is that of the main file.
+std::string digest_for(const std::string& definition, const std::string& text) {
+  const std::string own = short_digest(definition), start = own + " of ";
+  const std::string recorded = text_at(parse_map(text).value_or(empty_map()), kCopyKey);
+  return recorded.starts_with(start) ? recorded.substr(start.size()) : own;
+}
+
+std::string with_copy_key(const std::string& copy, const std::string& definition, const std::string& original) {
+  const std::string own = short_digest(definition);
+  return own == original ? copy : with_yaml_value(copy, {kCopyKey}, own + " of " + original).value_or(copy);
 }
 
 }  // namespace
@@ -97,13 +124,23 @@ tl::expected<std::string, std::string> graded_definition(const Exercise& exercis
 tl::expected<Revision, std::string> revision_of(const Exercise& exercise) {
   const auto text = graded_definition(exercise);
   if (!text) return tl::unexpected(text.error());
-  const std::string digest = short_digest(*text);
+  const std::string digest = digest_for(*text, main_text(exercise));
   Revision revision = frozen_revision(exercise).value_or(Revision{digest});
   if (revision.digest == digest) return revision;
   return tl::unexpected(
       fmt::format("the exercise has changed since it was frozen: its digest is {}, which is not the one in {}. Undo "
                   "the change, or remove that file to accept it",
                   digest, (exercise.folder / kFrozenFile).string()));
+}
+
+std::string with_original_digest(const std::string& copy, const Exercise& original, const CopyOf& copy_of) {
+  return with_copy_key(copy, graded_definition(original, copy_of).value_or(""),
+                       digest_for(graded_definition(original).value_or(""), main_text(original)));
+}
+
+std::string with_original_digest(const std::string& copy, const challenge::Challenge& original) {
+  return with_copy_key(copy, challenge_definition(copy),
+                       digest_for(challenge_definition(original.source), original.source));
 }
 
 std::string frozen_file_text(const Revision& revision) {

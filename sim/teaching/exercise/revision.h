@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -23,6 +24,13 @@ struct Revision {
 
 // Fails, with one line, if a frozen exercise has changed.
 tl::expected<Revision, std::string> revision_of(const Exercise& exercise);
+// The digest of an exercise covers the comments of its stages, which the students' copy lacks. So that copy records the
+// digest of its original, and has that digest for as long as it is unchanged. `copy` is the text of its main file.
+// `copy_of` gives the content of the other files that differ.
+using CopyOf = std::function<std::optional<std::string>(const std::filesystem::path&)>;
+std::string with_original_digest(const std::string& copy, const Exercise& original, const CopyOf& copy_of);
+std::string with_original_digest(const std::string& copy, const challenge::Challenge& original);
+
 std::string frozen_file_text(const Revision& revision);
 // Nothing unless the folder has a kFrozenFile.
 std::optional<Revision> frozen_revision(const std::filesystem::path& folder);
