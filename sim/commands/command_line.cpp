@@ -37,7 +37,11 @@ ExitCode carry_out(Command& command, const Words& arguments, std::span<const Com
   if (const auto parsed = parse_arguments(command, arguments, commands); !parsed) return parsed.error().show();
   if (!command.body || (command.needs_tools && command.needs_tools())) continue_in_tools();
   ORRERY_CHECK(command.body != nullptr, "orrery-tools to contain every command");
-  if (const auto safe = protect_files(command); !safe) return refuse(command.name, safe.error());
+  if (const auto safe = protect_files(command); !safe) {
+    if (command.withdraw_report) command.withdraw_report(command, {});
+    return refuse(command.name, safe.error());
+  }
+  if (streams_output(command)) reserve_standard_output();
   print_notes(command);
   show_run_progress(command);
   return command.body();

@@ -4,6 +4,7 @@ The table is read from the reference, which table_test.cpp generates. The kernel
 no list of inputs stands here.
 """
 import ctypes
+import io
 import os
 import re
 import shlex
@@ -12,6 +13,7 @@ import signal
 import struct
 import subprocess
 import time
+import zipfile
 from pathlib import Path
 
 import suite
@@ -147,6 +149,66 @@ class Declared(ProgramTest):
                     self.assertEqual(done.returncode, 2, done.stderr)
                     self.assertIn(link.name, done.stderr)
         self.assertFalse(list(self.folder.glob(".orrery-new-*")))
+
+    def test_an_option_is_never_the_name_of_an_output(self):
+        before = set(self.folder.iterdir())
+        for command, option in OUTPUTS:
+            start = {"exercise": ["circuit-breaker"], "grade": ["circuit-breaker", "helper.py"], "rerun": ["results"],
+                     "import": ["traces.json"], "export": ["shop.yaml", "--to=otlp"]}.get(command, ["shop.yaml"])
+            endings = [[option, "--progress"], [option, "-x"], [f"{option}=--json"]]
+            for ending in [["--", "-x"]] if option == "folder" else endings[:2] if option == "-o" else endings:
+                with self.subTest(command=command, ending=ending):
+                    done = self.orrery(command, *start, *ending, codes=(2,))
+                    self.assertRegex(done.stderr, "needs a value|looks like an option|unknown option '(-x|--progress)'")
+        self.assertIn("--junit needs a value", self.orrery("run", "--junit=", "shop.yaml", codes=(2,)).stderr)
+        self.assertIn("--as needs a value", self.orrery("run", "-", "--as", "--json", codes=(2,)).stderr)
+        self.assertIn("--work needs a value", self.orrery("grade", "a", "b", "--work", "--json", codes=(2,)).stderr)
+        self.assertEqual(set(self.folder.iterdir()), before)
+
+    @suite.slow
+    def test_a_dash_is_standard_output_or_is_refused(self):
+        self.prepare()
+        self.write("-", "mine")
+        for (command, option), rule in OUTPUTS.items():
+            with self.subTest(command=command, option=option):
+                if rule in ("folder", "run file") or command == "gui":
+                    start = ["a", "b"] if command == "grade" else ["a"]
+                    done = self.orrery(command, *start, *([] if option == "folder" else [option]), "-", codes=(2,))
+                    self.assertIn("cannot be - (standard output)", done.stderr)
+                    continue
+                arguments = [command, *shlex.split(LINES[command, option][0]), option]
+                done = subprocess.run([self.program, *arguments, "-"], cwd=self.folder, env=self.environment,
+                                      capture_output=True)
+                name = f"{command}{option}"
+                self.orrery(*arguments, name, codes=(done.returncode,))
+                self.assertIn(done.returncode, (0, 1, 4), done.stderr)
+                written = (self.folder / name).read_bytes()
+                if command == "exercise":  # a zip file has the times of its members
+                    self.assertIsNone(zipfile.ZipFile(io.BytesIO(done.stdout)).testzip())
+                    self.assertEqual(len(done.stdout), len(written))
+                else:
+                    self.assertEqual(done.stdout, written)
+        self.assertEqual((self.folder / "-").read_text(), "mine")
+        self.assertIn("both write", self.orrery("run", "shop.yaml", "--junit", "-", "--json", codes=(2,)).stderr)
+        self.assertIn("a folder", self.orrery("export", "lesson.yaml", "--to=runs", "-o", "-", codes=(2,)).stderr)
+
+    def test_no_report_of_a_batch_survives_a_refusal(self):
+        self.orrery("batch", "shop.experiment.yaml")
+        [default] = (self.folder / "results").iterdir()
+        shutil.copytree(default, self.folder / "earlier")
+        for folder, line in [
+                *((self.folder / "out", f"{line} -o out") for line in (
+                    "shop.yaml --unknown", "shop.yaml --seeds x", "shop.yaml --junit", "", "traces.json", "none.yaml",
+                    "shop.yaml --junit shop.yaml", "shop.yaml --program a=none.py", "shop.yaml --cpus-per-task 2")),
+                (default, "shop.experiment.yaml --jobs 0"), (default, "--unknown 3 shop.experiment.yaml")]:
+            with self.subTest(line):
+                shutil.copytree(self.folder / "earlier", folder, dirs_exist_ok=True)
+                self.orrery("batch", *shlex.split(line), codes=(2,))
+                self.assertEqual([path.name for path in folder.glob("[a-z]*")], ["results.sqlite"])
+        shutil.copytree(self.folder / "earlier", default, dirs_exist_ok=True)
+        for line, code in (("shop.experiment.yaml --help", 0), ("lesson.yaml --unknown", 2)):
+            self.orrery("batch", *shlex.split(line), codes=(code,))
+        self.assertTrue((default / "report.html").exists())
 
     def test_a_folder_keeps_a_file_of_its_own_that_the_command_reads(self):
         for (command, _), (first, file, second) in FOLDERS.items():

@@ -346,6 +346,21 @@ ExitCode run_array_task(const BatchOptions& options) {
 
 }  // namespace
 
+void withdraw_batch_report(const Command& command, const Words& surplus) {
+  if (command.has("--part")) return;
+  std::filesystem::path folder = command.first_given("--out");
+  // The value of an unknown option can take the scenario's place.
+  Words subjects = surplus;
+  subjects.insert(subjects.begin(), command.first_given("what"));
+  for (const std::string& subject : subjects)
+    if (folder.empty() && !subject.empty()) folder = experiment::reported_folder(subject);
+  if (folder.empty()) return;
+  const auto withdrawn = experiment::withdraw_report_page(folder).and_then([&](bool had_report) {
+    return had_report ? experiment::withdraw_report_data(folder) : tl::expected<void, std::string>();
+  });
+  if (!withdrawn) complain(withdrawn.error(), "batch");
+}
+
 ExitCode batch(const BatchOptions& given) {
   if (experiment::is_slurm_job(given.experiment)) return run_array_task(given);
   BatchOptions options = given;

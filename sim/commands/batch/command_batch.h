@@ -2,6 +2,7 @@
 #pragma once
 
 #include "commands/dispatch/candidates.h"
+#include "commands/dispatch/other_programs.h"
 #include "commands/dispatch/shared_options.h"
 
 namespace orrery::cli {
@@ -36,6 +37,7 @@ struct BatchOptions {
 
 // Runs every level of an experiment at every seed that its results lack, and writes the report.
 [[gnu::weak]] ExitCode batch(const BatchOptions& options);
+[[gnu::weak]] void withdraw_batch_report(const Command& command, const Words& surplus);
 
 inline constexpr const char* kBatchExamples =
     "Examples:\n"
@@ -116,6 +118,7 @@ inline Command declare_batch(BatchOptions& options) {
       .writes(Writes::folder);
   add_color(command, options.color);
   add_programs(command);
+  command.withdraw_report = withdrawal_in_tools(withdraw_batch_report);
   command.check = [&options](const Command&) {
     const bool judges_part = !options.part.empty() && (options.requires_target || !options.junit.empty());
     return judges_part ? "a part is not judged: give --require-target and --junit with --merge" : "";

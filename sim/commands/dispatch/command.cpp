@@ -67,6 +67,11 @@ Option& Option::writes(std::function<Writes()> how) {
   return *this;
 }
 
+Option& Option::not_streamed() {
+  needs_file = true;
+  return *this;
+}
+
 Option& Option::completes(Complete candidates) {
   complete = std::move(candidates);
   return *this;
@@ -141,6 +146,10 @@ bool Command::has(std::string_view spelling) const {
   const Option* one = find(spelling);
   ORRERY_CHECK(one != nullptr, "a declared option");
   return !one->given.empty();
+}
+
+std::string Command::first_given(std::string_view spelling) const {
+  return has(spelling) ? find(spelling)->given.front() : "";
 }
 
 }  // namespace orrery::cli

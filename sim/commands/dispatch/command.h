@@ -55,6 +55,7 @@ struct Option {
   bool is_required = false;
   bool splits_at_commas = false;
   bool binds_programs = false;  // its values are GROUP=FILE
+  bool needs_file = false;      // it writes a file, but cannot write standard output
   Words needed = {};
   std::vector<Conflict> conflicts = {};
   // These two may depend on other options. An empty list accepts any kind.
@@ -77,6 +78,7 @@ struct Option {
   Option& reads_kinds_of(std::function<FileKinds(const std::string& file)> kinds);
   Option& writes(Writes how);
   Option& writes(std::function<Writes()> how);
+  Option& not_streamed();
   Option& completes(Complete candidates);
 };
 
@@ -114,6 +116,9 @@ struct Command {
   std::function<std::string(const Command&)> check = {};
   // Whether these options need orrery-tools although the body is in `orrery`.
   std::function<bool()> needs_tools = {};
+  // Withdraws the earlier report in the command's folder, if the command line is refused. Values may be unchecked, so
+  // it reads Option::given. It also gets the words that no option or argument took.
+  std::function<void(const Command&, const Words& surplus)> withdraw_report = {};
   std::function<ExitCode()> body = {};  // empty if this program lacks it
   std::shared_ptr<void> storage = {};   // keeps the struct of the options alive
 
@@ -132,6 +137,8 @@ struct Command {
   const Option* find(std::string_view spelling) const;
   // Whether the command line has this option, which must be declared.
   bool has(std::string_view spelling) const;
+  // The first word that the command line gives for it, or an empty text.
+  std::string first_given(std::string_view spelling) const;
 };
 
 }  // namespace orrery::cli

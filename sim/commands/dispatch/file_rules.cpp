@@ -80,7 +80,8 @@ std::vector<NamedOutput> declared_outputs(const Command& command) {
   std::vector<NamedOutput> outputs;
   for (const Option& option : command.options)
     for (const std::string& value : option.given)
-      if (option.rule) outputs.push_back({option.spellings().front(), value, option.rule()});
+      if (option.rule && value != kStandardOutput)
+        outputs.push_back({option.spellings().front(), value, option.rule()});
   return outputs;
 }
 
@@ -129,6 +130,29 @@ std::string wrong_input_error(const Command& command) {
       if (std::string error = kinds.empty() ? "" : wrong_kind_error(file, kinds); !error.empty()) return error;
     }
   return {};
+}
+
+std::string output_name_error(const Command& command) {
+  for (const Option& option : command.options)
+    for (const std::string& value : option.given) {
+      if (!option.rule || !value.starts_with('-')) continue;
+      const std::string name = option.is_argument() ? "the " + option.name() : option.spellings().front();
+      if (value != kStandardOutput)
+        return fmt::format("{0} is {1}, which looks like an option; for a file of that name, write ./{1}", name, value);
+      if (option.rule() == Writes::folder)
+        return fmt::format("{} cannot be - (standard output), because a folder is written: give its name", name);
+      if (option.rule() == Writes::run_file || option.needs_file)
+        return fmt::format("{} cannot be - (standard output), because it cannot be streamed: name a file", name);
+      if (command.find("--json") != nullptr && command.has("--json"))
+        return fmt::format("{} - and --json contradict each other: both write to standard output", name);
+    }
+  return {};
+}
+
+bool streams_output(const Command& command) {
+  return std::ranges::any_of(command.options, [](const Option& option) {
+    return option.rule && std::ranges::count(option.given, kStandardOutput) > 0;
+  });
 }
 
 bool is_junit_report(const std::string& path) {

@@ -12,6 +12,11 @@ namespace orrery::cli {
 // Empty unless an input is a file of another kind; see wrong_kind_error().
 std::string wrong_input_error(const Command& command);
 
+// Empty unless an output is named like an option, or is `-` although it cannot be standard output.
+std::string output_name_error(const Command& command);
+// Whether an output is `-`.
+bool streams_output(const Command& command);
+
 // Replaces each earlier JUnit report that the command line names by one that says "did not finish". So however the
 // command ends, no CI service publishes the earlier result as its own.
 void withdraw_earlier_reports(const Command& command);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "commands/common/console.h"
+#include "commands/dispatch/standard_streams.h"
 
 namespace orrery::cli {
 
@@ -18,9 +19,17 @@ bool is_folder(const std::filesystem::path& path) {
 
 tl::expected<output::OutputFile, std::string> open_output(std::string_view option, const std::string& path) {
   if (path.empty()) return output::OutputFile(print);
+  if (path == kStandardOutput) return output::OutputFile(write_streamed_output);
   if (is_folder(path))
     return tl::unexpected(fmt::format("{} {} is a folder, but one file is to be written", option, path));
   return output::OutputFile::open(path);
+}
+
+tl::expected<void, std::string> write_output(std::string_view option, const std::string& path, std::string_view text) {
+  auto file = open_output(option, path);
+  if (!file) return tl::unexpected(file.error());
+  file->write(text);
+  return file->finish();
 }
 
 tl::expected<void, std::string> check_output(std::string_view option, const std::string& path) {
@@ -31,14 +40,14 @@ tl::expected<void, std::string> check_output(std::string_view option, const std:
 
 tl::expected<void, std::string> check_new_output(const std::string& path) {
   if (auto usable = check_output("-o", path); !usable) return usable;
-  if (std::error_code ignored;
-      std::filesystem::is_regular_file(path, ignored) && !std::filesystem::is_empty(path, ignored))
+  if (std::error_code ignored; path != kStandardOutput && std::filesystem::is_regular_file(path, ignored) &&
+                               !std::filesystem::is_empty(path, ignored))
     return tl::unexpected(fmt::format("-o {} already exists: remove it, or choose another name", path));
   return {};
 }
 
 tl::expected<void, std::string> write_new_output(const std::string& path, std::string_view text) {
-  return check_new_output(path).and_then([&] { return output::write_file(path, text); });
+  return check_new_output(path).and_then([&] { return write_output("-o", path, text); });
 }
 
 }  // namespace orrery::cli

@@ -12,12 +12,15 @@
 
 namespace orrery::cli {
 
+inline constexpr std::string_view kStandardOutput = "-";
+
 // Absolute and without symbolic links, to compare paths that may not exist yet.
 std::filesystem::path resolved_path(const std::filesystem::path& path);
 bool is_folder(const std::filesystem::path& path);
 
-// Standard output if `path` is empty.
+// Standard output if `path` is empty or `-`.
 tl::expected<output::OutputFile, std::string> open_output(std::string_view option, const std::string& path);
+tl::expected<void, std::string> write_output(std::string_view option, const std::string& path, std::string_view text);
 // Whether it could be opened. The check leaves nothing behind.
 tl::expected<void, std::string> check_output(std::string_view option, const std::string& path);
 

@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 
+#include "commands/dispatch/named_output.h"
 #include "input/installation.h"
 
 namespace orrery::cli {
@@ -52,6 +53,13 @@ void continue_in_tools() {
     own_arguments.insert(own_arguments.begin(), "--build-tools");
   }
   std::exit(static_cast<int>(hand_on(program, command.c_str(), own_arguments)));
+}
+
+std::function<WithdrawReport> withdrawal_in_tools(WithdrawReport* withdraw) {
+  return [withdraw](const Command& command, const Words& surplus) {
+    const std::string folder = command.first_given("--out");
+    if (is_folder(folder.empty() ? "results" : folder)) in_tools(withdraw)(command, surplus);
+  };
 }
 
 ExitCode continue_in(const std::string& program) {

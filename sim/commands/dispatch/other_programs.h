@@ -28,6 +28,10 @@ Function& in_tools(Function* function) {
   return *function;
 }
 
+// For Command::withdraw_report. It starts orrery-tools only if the folder of `--out`, or else `results`, exists.
+using WithdrawReport = void(const Command& command, const Words& surplus);
+std::function<WithdrawReport> withdrawal_in_tools(WithdrawReport* withdraw);
+
 // Replaces the process by this program, with the arguments after the command's name. Returns only on failure.
 ExitCode continue_in(const std::string& program);
 

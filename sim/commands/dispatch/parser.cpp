@@ -28,6 +28,32 @@ bool takes_assignments(const Option* option) {
   return option != nullptr && option->arity == Arity::repeated && option->value_name.find('=') != std::string::npos;
 }
 
+// A value such as -5 is possible, unless the option names a file.
+bool is_option_after(const Command& command, const Option& option, const std::string& word) {
+  if (word.size() < 2 || word[0] != '-') return false;
+  return word[1] == '-' || word == "-h" || option.rule || option.kinds_read || command.find(word) != nullptr;
+}
+
+// With an empty variable, `--junit $REPORT --json` and `--junit=$REPORT a.yaml` lack a value, and CLI11 would take the
+// next word. An empty value is put in its place, which is refused later.
+Words with_missing_values(const Command& command, const Words& arguments) {
+  Words words;
+  for (auto word = arguments.begin(); word != arguments.end(); ++word) {
+    if (*word == "--") {
+      words.insert(words.end(), word, arguments.end());
+      break;
+    }
+    const std::string name = word->ends_with('=') ? word->substr(0, word->size() - 1) : *word;
+    const Option* option = name.starts_with('-') ? command.find(name) : nullptr;
+    if (option != nullptr && option->arity != Arity::flag &&
+        (name != *word || (word + 1 != arguments.end() && is_option_after(command, *option, word[1]))))
+      words.insert(words.end(), {name, ""});
+    else
+      words.push_back(*word);
+  }
+  return words;
+}
+
 // In `run --set a=1 b=2 x.yaml y.yaml`, the assignments belong to --set and the files do not. CLI11 cannot tell them
 // apart, so the option is repeated before each further assignment. A `--` ends the assignments.
 Words with_assignments_split(const Command& command, const Words& arguments) {
@@ -186,6 +212,18 @@ std::string bind_given_programs(const Command& command) {
   return bound ? "" : bound.error();
 }
 
+// `error` is that of splitting the words, if there was one.
+tl::expected<void, EarlyExit> store_arguments(const Command& command, std::string error) {
+  if (error.empty()) error = store_values(command);
+  if (error.empty()) error = output_name_error(command);
+  if (error.empty()) error = check_combinations(command);
+  if (!error.empty()) return tl::unexpected(usage_error(command.name, error));
+  if (error = wrong_input_error(command); !error.empty())
+    return tl::unexpected(EarlyExit{fmt::format("orrery {}: {}\n", command.name, error)});
+  if (error = bind_given_programs(command); !error.empty()) return tl::unexpected(usage_error(command.name, error));
+  return {};
+}
+
 }  // namespace
 
 ExitCode EarlyExit::show() const {
@@ -205,19 +243,16 @@ tl::expected<void, EarlyExit> parse_arguments(Command& command, const Words& arg
   words.erase(words.begin());
 
   WordSplitter splitter(command);
-  std::string error = splitter.split(with_assignments_split(command, words));
+  std::string error = splitter.split(with_assignments_split(command, with_missing_values(command, words)));
   if (splitter.asks_for_help()) return tl::unexpected(EarlyExit{command_help(command), ExitCode::held});
   if (command.passes_arguments_on) return {};
   withdraw_earlier_reports(command);
 
-  if (const Words left = splitter.left_over(); !left.empty()) error = unknown_word_text(command, left.front(), others);
-  if (error.empty()) error = store_values(command);
-  if (error.empty()) error = check_combinations(command);
-  if (!error.empty()) return tl::unexpected(usage_error(command.name, error));
-  if (error = wrong_input_error(command); !error.empty())
-    return tl::unexpected(EarlyExit{fmt::format("orrery {}: {}\n", command.name, error)});
-  if (error = bind_given_programs(command); !error.empty()) return tl::unexpected(usage_error(command.name, error));
-  return {};
+  const Words left = splitter.left_over();
+  if (!left.empty()) error = unknown_word_text(command, left.front(), others);
+  auto stored = store_arguments(command, error);
+  if (!stored && command.withdraw_report) command.withdraw_report(command, left);
+  return stored;
 }
 
 }  // namespace orrery::cli

@@ -19,12 +19,13 @@ namespace orrery::cli {
 namespace {
 
 bool may_reach_terminal = true;  // of standard output, also through a pipe
+int printing_descriptor = STDOUT_FILENO;
 
 // The C library keeps only the fact of a failure. Its reason would be lost by the next call that sets errno.
-ssize_t write_standard_output(void*, const char* bytes, std::size_t size) {
-  if (may_reach_terminal) make_room_for_output();
+ssize_t write_remembering_failure(int descriptor, const char* bytes, std::size_t size) {
+  if (may_reach_terminal || descriptor != STDOUT_FILENO) make_room_for_output();
   for (std::size_t written = 0; written < size;) {
-    const ssize_t count = ::write(STDOUT_FILENO, bytes + written, size - written);
+    const ssize_t count = ::write(descriptor, bytes + written, size - written);
     if (count < 0 && errno == EINTR) continue;
     if (count < 0) {
       if (console_state->output_error == 0) console_state->output_error = errno;
@@ -33,6 +34,10 @@ ssize_t write_standard_output(void*, const char* bytes, std::size_t size) {
     written += static_cast<std::size_t>(count);
   }
   return static_cast<ssize_t>(size);
+}
+
+ssize_t write_standard_output(void*, const char* bytes, std::size_t size) {
+  return write_remembering_failure(printing_descriptor, bytes, size);
 }
 
 }  // namespace
@@ -51,6 +56,15 @@ void secure_standard_streams() {
   may_reach_terminal = is_terminal || ::lseek(STDOUT_FILENO, 0, SEEK_CUR) < 0;
   std::setvbuf(output, nullptr, is_terminal ? _IOLBF : _IOFBF, 0);
   stdout = output;
+}
+
+void reserve_standard_output() { printing_descriptor = STDERR_FILENO; }
+
+void write_streamed_output(std::string_view bytes) {
+  static const bool is_terminal = ::isatty(STDOUT_FILENO) == 1;
+  std::fflush(stdout);
+  const std::string written = is_terminal ? for_terminal(bytes) : std::string(bytes);
+  write_remembering_failure(STDOUT_FILENO, written.data(), written.size());
 }
 
 ExitCode finish(ExitCode code) {

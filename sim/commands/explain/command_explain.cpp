@@ -9,6 +9,7 @@
 #include "analysis/explain/explain.h"
 #include "commands/common/loading.h"
 #include "commands/common/progress_line.h"
+#include "commands/dispatch/named_output.h"
 #include "commands/explain/explain_apply.h"
 #include "commands/explain/explain_text.h"
 #include "commands/explain/limits_view.h"
@@ -110,7 +111,7 @@ class ExplainCommand {
       complain(fmt::format("the map is incomplete, so {} was not written", options_.svg), "explain");
       return ExitCode::held;
     }
-    const auto written = output::write_file(options_.svg, limits_svg(report, explained_command(report)));
+    const auto written = write_output("--svg", options_.svg, limits_svg(report, explained_command(report)));
     return written ? ExitCode::held : refuse("explain", written.error());
   }
 

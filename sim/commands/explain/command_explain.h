@@ -65,10 +65,8 @@ inline Command declare_explain(ExplainOptions& options) {
   add_programs(command);
   command.check = [&options](const Command&) -> std::string {
     if (!options.svg.empty() && !options.limits) return "--svg needs --limits, which makes the map";
-    if (options.svg == "-") return "--svg needs the name of a file";
     if (!options.apply && !options.output.empty()) return "-o needs --apply N, the number of the remedy to write";
-    if (options.apply && (options.output.empty() || options.output == "-"))
-      return "--apply needs -o FILE, the file for the repaired scenario";
+    if (options.apply && options.output.empty()) return "--apply needs -o FILE, the file for the repaired scenario";
     return check_as(options.scenario, options.as);
   };
   return command;

@@ -61,11 +61,8 @@ std::string shown_name(const ExportOptions& options) {
 }
 
 ExitCode write_settings(const ExportOptions& options, const std::string& text) {
-  auto output = open_output("-o", options.output);
-  if (!output) return refuse("export", output.error());
-  output->write(text);
-  if (const auto written = output->finish(); !written) return refuse("export", written.error());
-  return ExitCode::held;
+  const auto written = write_output("-o", options.output, text);
+  return written ? ExitCode::held : refuse("export", written.error());
 }
 
 ExitCode export_settings(const ExportOptions& options) {

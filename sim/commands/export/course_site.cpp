@@ -443,7 +443,7 @@ ExitCode export_site(const ExportOptions& options) {
   if (!range || range->count() > 1) return refuse("export", "--to site takes one seed, such as --seed 2");
   if (has_run_options(options) || !options.more_runs.empty() || !bound_programs().empty())
     return refuse("export", "--to site takes only one course file, -o and --seed");
-  if (options.output.empty() || options.output == "-") return refuse("export", "name a folder for the site with -o");
+  if (options.output.empty()) return refuse("export", "name a folder for the site with -o");
   return reading("export", options.scenario, [&] {
     const std::string errors = course_site::errors_of(
         "export", [&] { course_site::write_site(options.scenario, options.output, (*range)[0]); });

@@ -269,7 +269,7 @@ tl::expected<void, std::string> check_gate(const BatchOptions& options, const ex
                                            const std::filesystem::path& folder) {
   if (options.requires_target && experiment.target.empty())
     return tl::unexpected(std::string("--require-target needs --target, or a target in the experiment file"));
-  if (options.junit.empty()) return {};
+  if (options.junit.empty() || options.junit == kStandardOutput) return {};
   const std::filesystem::path report = resolved_path(options.junit), results = resolved_path(folder) / "";
   if (report / "" == results || (report.parent_path() / "" == results && report.extension() != ".xml"))
     return tl::unexpected(

@@ -6,9 +6,9 @@
 
 #include "commands/common/console.h"
 #include "commands/dispatch/file_rules.h"
+#include "commands/dispatch/named_output.h"
 #include "output/interrupt.h"
 #include "output/junit.h"
-#include "output/output_file.h"
 #include "text/text_encoding.h"
 
 namespace orrery::cli {
@@ -25,6 +25,7 @@ output::JunitCase junit_case(const GateCheck& check) {
 
 // A scenario that does not load has not named its inputs, and the command may have put a run file there.
 tl::expected<void, std::string> check_replaceable(const std::string& path, ExitCode code) {
+  if (path == kStandardOutput) return {};
   constexpr std::string_view kDatabase = "SQLite format 3";
   const std::string head = read_file_start(path, kDatabase.size()).value_or("");
   if (head != kDatabase && (code != ExitCode::bad_input || head.empty() || is_junit_report(path))) return {};
@@ -57,7 +58,7 @@ ExitCode write_junit(std::string_view command, const std::string& path, const st
   }
   std::fflush(stdout);
   const auto written = check_replaceable(path, worst_code(suites)).and_then([&] {
-    return output::write_file(path, output::junit_xml(fmt::format("orrery {}", command), report));
+    return write_output("--junit", path, output::junit_xml(fmt::format("orrery {}", command), report));
   });
   return written ? ExitCode::held : refuse(command, written.error());
 }

@@ -74,11 +74,13 @@ inline void add_pictures(Command& command, GuiOptions& options) {
   command
       .option("--screenshot", "FILE", options.screenshot,
               "Write a PNG of the window, or an SVG of the stage, and exit; it needs no display")
-      .writes([&options] { return options.step == "all" ? Writes::folder : Writes::picture; });
+      .writes([&options] { return options.step == "all" ? Writes::folder : Writes::picture; })
+      .not_streamed();
   command
       .option("--gif", "FILE", options.gif,
               "Write an animation of the window, or of --view, from --seek to --until, and exit")
       .writes(Writes::picture)
+      .not_streamed()
       .excludes("--screenshot")
       .excludes("--compare");
   command.option("--until", "TIME", options.until, "End time of the animation, such as 2.4s").needs("--gif");
