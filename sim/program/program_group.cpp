@@ -67,6 +67,7 @@ std::string hello_line(const GroupSpec& group) {
 }  // namespace
 
 void Body::describe(Description& out) const {
+  if (hidden_text() != nullptr) return;
   const std::vector<std::string_view> parts = json_parts(json).value_or(std::vector<std::string_view>());
   constexpr std::size_t kShownMembers = 32;
   for (std::size_t at = 0; at + 1 < std::min(parts.size(), 2 * kShownMembers); at += 2)
@@ -134,7 +135,7 @@ void ProgramGroup::step(Context& ctx, Life& life, std::string_view on, std::stri
     }
   } catch (const Mistake& mistake) {
     fail(step_, mistake);
-    world_->print(step_.node, single_line(shortened(mistake.summary, kLineLength)), true);
+    world_->print(step_.node, failure_->summary, true);
     world_->stop();
   }
 }
@@ -185,7 +186,7 @@ void ProgramGroup::greet(Process& process) {
   if (hello.integer(1) != kProtocolVersion)
     hello.refuse(fmt::format("the program speaks version {} of the protocol, and this Orrery speaks version {}",
                              hello.integer(1), kProtocolVersion));
-  use_.runtime = single_line(shortened(hello.text(2), kMaxNameLength));
+  if (hidden_ == nullptr) use_.runtime = single_line(shortened(hello.text(2), kMaxNameLength));
 }
 
 std::string_view ProgramGroup::exchange(Process& process, std::string_view line) {
@@ -211,12 +212,12 @@ std::string_view ProgramGroup::exchange(Process& process, std::string_view line)
 }
 
 void ProgramGroup::print(std::string_view text) {
-  world_->print(step_.node, single_line(shortened(text, kLineLength)), false);
+  if (hidden_ == nullptr) world_->print(step_.node, single_line(shortened(text, kLineLength)), false);
 }
 
 void ProgramGroup::warn(const std::string& text) {
   const std::string line = single_line(shortened(text, kLineLength));
-  if (use_.warnings.size() == kMaxWarnings || std::ranges::count(use_.warnings, line) > 0) return;
+  if (hidden_ != nullptr || use_.warnings.size() == kMaxWarnings || std::ranges::count(use_.warnings, line) > 0) return;
   use_.warnings.push_back(line);
 }
 
@@ -230,6 +231,10 @@ void ProgramGroup::fail(const Step& step, const Mistake& mistake) {
               handling_text(step.line),
               single_line(shortened(mistake.summary, kLineLength)),
               terminal_text(shortened(mistake.details, kDetailsLength))};
+  if (hidden_ == nullptr) return;
+  failure_->handling = "hidden";
+  failure_->summary = fmt::format("the program fails ({})", mistake.kind);
+  failure_->details.clear();
 }
 
 void ProgramGroup::replay() {

@@ -17,6 +17,7 @@
 #include "kit/system_graph.h"
 #include "program/action.h"
 #include "program/fault_trigger.h"
+#include "program/hidden_text.h"
 #include "program/program_process.h"
 #include "program/transcript.h"
 #include "services/protocol/digest.h"
@@ -66,6 +67,11 @@ class ProgramGroup final : public ProgramHost {
 
   const std::string& node_name(NodeId node) const { return world_->node_name(node); }
   const std::string& topology_json() const { return topology_; }  // the members `peers` and `groups`
+  HiddenText* hidden() const { return hidden_; }                  // null unless the run hides the program's text
+  // The name under which the run records one of the program's. `noun` says what it names.
+  Name recorded(Name name, std::string_view noun) const {
+    return hidden_ == nullptr ? name : Name(hidden_->shown(name.text(), noun));
+  }
   // The following throw Mistake.
   NodeId node_named(const std::string& name) const;
   Name name(std::string_view text);  // of a message, timer or field
@@ -102,6 +108,7 @@ class ProgramGroup final : public ProgramHost {
   const BoundProgram& program_;
   const std::int64_t max_steps_;
   const std::string hello_;
+  HiddenText* const hidden_ = hidden_text();
   ProgramWorld* world_ = nullptr;
   std::optional<FaultTrigger> trigger_;
   std::string topology_;

@@ -70,9 +70,10 @@ void ProgramNode::start(Context& ctx, bool is_restart) {
 
 void ProgramNode::on_message(Context& ctx, const Envelope& envelope) {
   if (const Body* body = envelope.as_renamed<Body>()) {
+    const std::string_view type = envelope.name().text();
     step(ctx, "message",
-         fmt::format(R"("from":"{}","type":"{}","body":{})", group_.node_name(envelope.from()), envelope.name().text(),
-                     body->json));
+         fmt::format(R"("from":"{}","type":"{}","body":{})", group_.node_name(envelope.from()),
+                     group_.hidden() == nullptr ? type : group_.hidden()->original(type), body->json));
   } else if (const auto* answer = envelope.as<ServiceAnswer>()) {
     const bool is_unknown = answer->has_effect && answer->result.status != AnswerStatus::ok;
     end_call(ctx, answer->to.number, spans::end_of(answer->result.status),
@@ -85,11 +86,17 @@ void ProgramNode::on_message(Context& ctx, const Envelope& envelope) {
 void ProgramNode::on_request(Context& ctx, NodeId caller, const ServiceCall& request) {
   requests_.emplace(++handles_, OpenRequest{caller, request.from});
   const Operation& operation = request.operation;
+  std::string_view what = operation.what.text();
+  if (HiddenText* hidden = group_.hidden()) {
+    // Unless it is an alias from another program, the scenario has chosen it.
+    if (hidden->original(what) == what) hidden->make_public(what);
+    what = hidden->original(what);
+  }
   step(ctx, "request",
        fmt::format(
            R"("from":"{}","handle":{},"id":"{}","op":{},"key":{},"value":{},"expected":{},"left":{},"attempt":{})",
-           group_.node_name(caller), handles_, group_.id_of(request), json_string(operation.what.text()), operation.key,
-           operation.value, integer_or_null(operation.expected != kAnyVersion, operation.expected),
+           group_.node_name(caller), handles_, group_.id_of(request), json_string(what), operation.key, operation.value,
+           integer_or_null(operation.expected != kAnyVersion, operation.expected),
            integer_or_null(request.left != Duration::max(), request.left.nanoseconds()), request.attempt));
   if (requests_.contains(handles_)) group_.reach(ctx.self(), "accept");
 }
@@ -154,7 +161,7 @@ void ProgramNode::send(Context& ctx, const Action& action) {
   const NodeId to = group_.node_named(action.text(1));
   if (system_of(values_).group_of(to)->kind->make_host == nullptr)
     action.refuse(fmt::format("{} is a built-in node, which takes calls and no messages", group_.node_name(to)));
-  const Name type = group_.name(action.text(2));
+  const Name type = group_.recorded(group_.name(action.text(2)), "message");
   group_.count_message();
   ctx.send(to, group_.parcel(type, action.object(3)), transport_);
   reach_output(ctx, "send");
@@ -168,7 +175,7 @@ void ProgramNode::reach_output(Context& ctx, std::string_view point) {
 void ProgramNode::set_timer(Context& ctx, const Action& action) {
   action.expect("NAME, DELAY");
   const std::string name = action.text(1);
-  const Name shown = group_.name(std::string_view(name).substr(0, name.find('#')));
+  const Name shown = group_.recorded(group_.name(std::string_view(name).substr(0, name.find('#'))), "timer");
   const Duration delay = action.delay(2);
   if (timers_.size() == kMaxPending) action.refuse(fmt::format("a node may have {} pending timers", kMaxPending));
   TimerId& timer = timers_[name];
@@ -223,8 +230,8 @@ void ProgramNode::call(Context& ctx, const Action& action) {
   if (link == values_.calls().end())
     action.refuse(fmt::format("the scenario lists no call to '{}'{}", called.name,
                               called.kind->make_host != nullptr ? ": send it a message" : ""));
-  const Operation operation{group_.operation(action.text(4)), action.integer(5), action.integer(6),
-                            action.has(7) ? action.integer(7) : kAnyVersion};
+  Operation operation{group_.operation(action.text(4)), action.integer(5), action.integer(6),
+                      action.has(7) ? action.integer(7) : kAnyVersion};
   const std::vector<Name>& supported = called.operations;
   if (!supported.empty() && std::ranges::count(supported, operation.what) == 0) {
     std::vector<std::string_view> names(supported.size());
@@ -232,6 +239,7 @@ void ProgramNode::call(Context& ctx, const Action& action) {
     action.refuse(fmt::format("'{}' does not support the operation {}; it supports {}", called.name,
                               in_quotes(operation.what.text()), fmt::join(names, ", ")));
   }
+  if (supported.empty()) operation.what = group_.recorded(operation.what, "operation");
   if (operation.what == store_operations::kGetMany && (operation.value < 1 || operation.value > kMaxKeysRead))
     action.refuse(fmt::format("the value of get-many is its number of keys, from 1 to {}", kMaxKeysRead));
   if (operation.expected < kAnyVersion) action.refuse("an expected version cannot be negative");
@@ -283,12 +291,13 @@ void ProgramNode::show(Context& ctx, const Action& action) {
   const std::optional<std::int64_t> integer = action.as_integer(2);
   const bool is_word = field == kRoleField || field == kState.name;
   if (field == election::kTerm.name && !integer) action.refuse("the field term must be an integer");
+  if (group_.hidden() != nullptr && !group_.hidden()->is_public(field.text())) return;
   if (!is_word && integer)
     ctx.expose(Field{field}, *integer);
   else if (!is_word && (value == "true" || value == "false"))
     ctx.expose(Field{field, ValueType::boolean}, value == "true");
   else
-    ctx.expose(Field{field, ValueType::name}, group_.shown_text(json_text(value)));
+    ctx.expose(Field{field, ValueType::name}, group_.recorded(group_.shown_text(json_text(value)), "value"));
 }
 
 }  // namespace orrery::program
