@@ -192,6 +192,21 @@ void OutputFolder::remove(const std::string& subfolder, const std::function<bool
   removals_.emplace_back(subfolder, is_outdated);
 }
 
+void OutputFolder::keep_earlier(fs::path subfolder, std::function<bool(const fs::path&)> is_kept) {
+  earlier_ = std::move(subfolder);
+  is_kept_ = std::move(is_kept);
+}
+
+// No manifest lists the copy, so no command replaces it.
+std::error_code OutputFolder::set_aside(const fs::path& name) {
+  std::error_code error;
+  if (!is_kept_ || !is_kept_(name) || !is_taken(path_ / name)) return error;
+  const fs::path copy = path_ / earlier_ / name;
+  fs::create_directories(copy.parent_path(), error);
+  if (!error) fs::copy_file(path_ / name, is_taken(copy) ? backup_of(copy) : copy, error);
+  return error;
+}
+
 bool OutputFolder::write_manifest(const fs::path& subfolder) {
   const fs::path folder = path_ / subfolder;
   std::error_code error;
@@ -235,6 +250,8 @@ tl::expected<void, std::string> OutputFolder::install(const std::map<fs::path, s
   for (const auto& [name, digest] : digests) {
     if (owner_of(name) == Owner::release) fs::rename(path_ / name, backup_of(path_ / name), error);
     if (error) return unwritable(path_ / name, error.message());
+    if (is_kept_ && file_digest(path_ / name) != digest) error = set_aside(name);
+    if (error) return unwritable(path_ / earlier_ / name, error.message());
     manifest(name.parent_path()).emplace(name.filename(), digest);
     subfolders.insert(name.parent_path());
   }
@@ -256,7 +273,10 @@ tl::expected<void, std::string> OutputFolder::install(const std::map<fs::path, s
     for (const auto& entry : Manifest(manifest(subfolder))) {
       const fs::path name = subfolder / entry.first;
       if (staged_.contains(name) || !is_outdated(entry.first)) continue;
-      if (owner_of(name) == Owner::orrery) fs::remove(path_ / name, error);
+      if (owner_of(name) == Owner::orrery) {
+        if (error = set_aside(name); error) return unwritable(path_ / earlier_ / name, error.message());
+        fs::remove(path_ / name, error);
+      }
       manifest(subfolder).erase(entry);
       subfolders.insert(subfolder);
     }

@@ -56,6 +56,8 @@ class OutputFolder {
   void copy(const std::string& name, const std::filesystem::path& source);
   // At commit(), removes the unedited files of this subfolder that `is_outdated` accepts and that were not added.
   void remove(const std::string& subfolder, const std::function<bool(std::string_view name)>& is_outdated);
+  // At commit(), a file that `is_kept` accepts is copied below this subfolder before it is removed or changed.
+  void keep_earlier(std::filesystem::path subfolder, std::function<bool(const std::filesystem::path& name)> is_kept);
   // Changes nothing if a file of the user's is in the way. Call it once.
   tl::expected<void, std::string> commit();
 
@@ -66,6 +68,7 @@ class OutputFolder {
   Owner owner_of(const std::filesystem::path& name);
   std::filesystem::path stage(const std::string& name);
   void close_file();
+  std::error_code set_aside(const std::filesystem::path& name);
   bool write_manifest(const std::filesystem::path& subfolder);
   tl::expected<void, std::string> install(const std::map<std::filesystem::path, std::string>& digests);
 
@@ -74,6 +77,8 @@ class OutputFolder {
   std::map<std::filesystem::path, Manifest> manifests_;            // by subfolder
   std::map<std::filesystem::path, std::filesystem::path> staged_;  // by name
   std::vector<std::pair<std::filesystem::path, std::function<bool(std::string_view)>>> removals_;
+  std::filesystem::path earlier_;
+  std::function<bool(const std::filesystem::path&)> is_kept_;
   Temporary staging_;
   std::ofstream file_;
   std::string open_name_, error_;

@@ -133,7 +133,7 @@ class Grades(ExerciseTest):
     @suite.long
     def test_grading_again_updates_only_those_rows(self):
         """A dictionary of each student's latest attempt is the second method."""
-        draw, latest, together = random.Random(1), {}, set()
+        draw, latest = random.Random(1), {}
         attempts = {"10": proxy(), "": None}
         for _ in range(10):
             students = draw.sample(["a/x", "a/y", "b/x", "b/failures"], draw.choice([1, 1, 2]))
@@ -142,17 +142,15 @@ class Grades(ExerciseTest):
                 self.write(f"{student}/solution.py", attempts[latest[student]] or "")
                 if latest[student] == "":
                     (self.folder / student / "solution.py").unlink()
-            together |= set(students) if len(students) > 1 else set()
             spelt = [draw.choice(["{}", "./{}/", "{}/solution.py" if latest[name] == "10" else "{}"]).format(name)
                      for name in students]
             self.orrery("grade", "task", *spelt, "--no-sandbox", "--out", "out", codes=(0, 4))
             rows = self.csv("out/grades.csv")
             self.assertEqual([(row["program"], row["points"]) for row in rows],
                              [(f"../{name}/solution.py", points) for name, points in latest.items()])
-            for name, row in zip(latest, rows):
-                self.assertEqual(row["results"].startswith("./"), name in together)
-                if row["results"]:
-                    self.assertEqual(str(self.results(row["results"])["score"]), row["points"] or "0")
+            self.assertEqual(len({row["results"] for row in rows}), len(rows))
+            for row in rows:
+                self.assertEqual(str(self.results(row["results"])["score"]), row["points"] or "0")
 
     @suite.long
     def test_only_the_first_stage_that_fails_gives_its_hint(self):

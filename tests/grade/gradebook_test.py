@@ -43,8 +43,8 @@ class Gradebooks(OneStageTest):
             self.assertRegex(self.notes(source), "(?s)list.pdf.*notes.py.*left out .*Empty_4.*left out .*Hidden_3")
             self.assertEqual(self.cells("grades.csv", "student_id", "points"),
                              [("1", "3"), ("2", "0"), ("3", ""), ("4", ""), ("5", "3")])
-            self.assertEqual(self.cells("moodle.csv", "Identifier", "Grade", "Last modified (grade)"),
-                             [("Participant 1", "3", "-"), ("Participant 2", "0", "-"), ("Participant 5", "3", "-")])
+            self.assertEqual(self.cells("moodle.csv", "Identifier", "Grade"),
+                             [("Participant 1", "3"), ("Participant 2", "0"), ("Participant 5", "3")])
         visible = [f"in/{folder.name}" for folder in self.folder.glob("in/[A-Z]*")]
         self.assertIn("no argument names it: in/. Student_1", self.notes(*visible))
 
@@ -96,7 +96,8 @@ class Gradebooks(OneStageTest):
         sheet = ("Identifier,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade)\n"
                  "Participant 7,Submitted,50.00,100.00,Yes,-\n")
         self.notes(packed, "--worksheet", self.write("sheet.csv", sheet))
-        self.assertEqual((self.folder / "out/moodle.csv").read_text(), sheet.replace("50.00", "100.00"))
+        self.assertEqual((self.folder / "out/moodle.csv").read_text().rpartition(",")[0],
+                         sheet.replace("50.00", "100.00").removesuffix(",-\n"))
         for text, error in [("", "no students"), (sheet.replace("Participant 7", "Ann"), ":2: 'Ann' is no identifier"),
                             (sheet.replace("50.00,100.00", ",pass"), "scale")]:
             self.assertIn(error, self.notes(packed, "--worksheet", self.write("bad.csv", text), codes=(2,)))

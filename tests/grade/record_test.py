@@ -39,7 +39,9 @@ class RecordTest(OneStageTest):
         return [row[name] for row in self.csv(file)]
 
     def files(self) -> dict[Path, bytes]:
-        return {path: path.read_bytes() for path in (self.folder / "out").rglob("*") if path.is_file()}
+        """Where they were before a refusal set them aside. The dates for Moodle are those of the clock."""
+        return {Path(re.sub(r"earlier/\d+/", "", str(path))): re.sub(rb"[\d-]{10}T[\d:]{8}Z", b"", path.read_bytes())
+                for path in (self.folder / "out").rglob("*") if path.is_file() and path.name != ".orrery-files"}
 
 
 class Interruptions(RecordTest):
@@ -72,6 +74,7 @@ class Interruptions(RecordTest):
         printed = self.signal_when_waiting(signal.SIGINT, *command, "--private-seeds=7")
         self.assertRegex(printed, "(?s)1 of 2 rows.*other seeds.*1 of 2 submissions.*resume")
         self.assertEqual(self.column("warning"), ["", "unlike the latest row, graded with other seeds"])
+        self.assertEqual([path.parent.name for path in self.folder.glob("out/**/class-report.html")], ["1"])
         (self.folder / "gate").unlink()
         self.orrery(*command, "--private-seeds=7")
         self.assertEqual(self.column("warning"), ["", ""])

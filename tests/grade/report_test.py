@@ -170,11 +170,12 @@ class Programs(ExerciseTest):
         self.grade({"Zq1x.py": proxy(1), "Zq2x.py": "# mine\n" + proxy(1), "Zq3x.py": proxy(),
                     "Zq4x.py": proxy(on_start="first"), "Zq5x.py": "\n" + proxy(on_start="second"),
                     "Zq6x.py": proxy(on_start="raise ValueError('<b>own words')")}, "--no-shrink")
-        shared = {"Answer · NameError: name '…' is not defined": {"": 2},
-                  "Fail over · Expectation missed: success_rate of client": {"": 2}}
+        shared = {"Fail over · Expectation missed: success_rate of client": {"": 2}}
         named, anonymous = (ReportPage(self.folder / name) for name in (NAMED, ANONYMOUS))
-        self.assertEqual(named.bars("failures"), shared | {"Answer · ValueError: <b>own words": {"": 1}})
-        self.assertEqual(anonymous.bars("failures"), shared | {"Answer · An error in the program": {"": 1}})
+        self.assertEqual(named.bars("failures"), shared | {"Answer · NameError: name '…' is not defined": {"": 2},
+                                                           "Answer · ValueError: <b>own words": {"": 1}})
+        self.assertEqual(anonymous.bars("failures"), shared | {"Answer · NameError in the program": {"": 2},
+                                                               "Answer · ValueError in the program": {"": 1}})
         self.assertNotIn("<b>own", named.text)
         self.assertEqual(len(anonymous.links()), 3)
         for text in (anonymous.text, *((self.folder / "out" / link).read_text() for link in anonymous.links())):

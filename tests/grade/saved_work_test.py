@@ -78,6 +78,31 @@ class SavedWork(ProgramTest):
         for row, text in zip(rows[1:], ["no homework for term", "unsafe name", "different homework", "too deeply"]):
             self.assertIn(text, row["first_failure"])
 
+    def test_the_homework_is_found_under_its_id_after_a_stage_was_added(self):
+        stored = {f"{entry['kind']}:{entry['name']}": entry["value"] for entry in json.loads(saved_work())["entries"]}
+        renamed = {"homework:rush": None, "check:rush": None, "homework:week-1": stored["homework:rush"]}
+        self.write("checked.json", saved_work(renamed | {"check:week-1": stored["check:rush"]}))
+        self.write("unchecked.json", saved_work(renamed))
+        self.write("two/rush.yaml", RELEASED_SITE["course"]["two/rush.yaml"].replace(
+            "stages: [", "stages: [{ id: early, title: Early, points: 5, seeds: 1 }, "))
+        self.write("course.yaml", RELEASED_SITE["course"]["course.yaml"].replace(
+            "challenge: two/rush.yaml", "{ challenge: two/rush.yaml, id: week-1 }"))
+        self.grade("checked.json", "unchecked.json")
+        checked, unchecked = self.csv("out/grades.csv")
+        self.assertEqual(checked["points"], "15")
+        self.assertRegex(unchecked["first_failure"], "no homework for rush, but for echo, week-1.*--course")
+        self.grade("checked.json", "unchecked.json", "--course=course.yaml")
+        self.assertEqual([row["points"] for row in self.csv("out/grades.csv")], ["15", "15"])
+
+    def test_only_the_present_homework_and_answers_count(self):
+        work = json.loads(saved_work({"homework:rush": None, "check:rush": None}))
+        present = [entry | {"edited": 5} for entry in json.loads(saved_work())["entries"] if entry["name"] == "rush"]
+        work["entries"] += [*present, {"kind": "earlier", "name": "rush/1", "value": {"design.yaml": "system: {}"}},
+                            {"kind": "earlier", "name": QUESTION, "value": {"chosen": ["Not one"]}}, {"kind": "new"},
+                            {"kind": "check", "name": "rush/2", "value": {"stages": 3}}]
+        self.grade(self.write("a.json", json.dumps(work | {"saved": 7})), "--course=course.yaml", codes=(0,))
+        self.assertEqual(self.page().bars("lessons")["Not one"], {})
+
     @suite.slow
     def test_a_program_is_graded_from_the_saved_work(self):
         self.grade(self.write("a.json", saved_work()), "--no-sandbox", task="one/echo", codes=(0,))

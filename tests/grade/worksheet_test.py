@@ -31,8 +31,8 @@ class Worksheets(OneStageTest):
                 with self.subTest(headings=[headings[at] for at in order]):
                     self.notes([[row[at] for at in order] for row in (headings, *STUDENTS)])
                     rows = self.csv("out/moodle.csv")
-                    self.assertEqual([(row[headings[0]], row[headings[4]], row[headings[7]]) for row in rows],
-                                     [(f"Participant {number}", grade, "-") for number, grade in enumerate(grades, 1)])
+                    self.assertEqual([(row[headings[0]], row[headings[4]], row[headings[7]][-1]) for row in rows],
+                                     [(f"Participant {number}", grade, "Z") for number, grade in enumerate(grades, 1)])
                     self.assertNotIn(headings[8], rows[0])
         self.notes()
         self.assertEqual(self.csv("out/moodle.csv"), rows)
@@ -59,7 +59,7 @@ class Worksheets(OneStageTest):
                 ([["Kennung", *GERMAN[1:]][::-1], first[::-1]], "w.csv:1: both .* could be the identifier")]:
             self.assertRegex(self.notes(rows, code=2), error)
 
-    def test_the_command_names_the_option_that_a_regrade_needs_in_moodle(self) -> None:
+    def test_the_command_names_the_option_that_an_adjusted_grade_needs_in_moodle(self) -> None:
         self.submit("Student 2_1", "Student 1_2")
         for rows in (None, [ENGLISH, *STUDENTS]):
             self.assertRegex(self.notes(rows), "moodle.csv: Moodle skips .*Allow updating records")

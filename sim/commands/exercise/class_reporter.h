@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,7 +18,7 @@ namespace orrery::cli {
 
 // What --work and --course name. The grade folder remembers both for later gradings.
 struct LessonInputs {
-  std::optional<std::vector<exercise::Answers>> work = {};
+  std::vector<exercise::StudentAnswers> work = {};
   std::optional<CourseQuestions> course = {};
 };
 
@@ -33,8 +34,8 @@ class ClassReporter {
       : task_(task), folder_(folder), inputs_(inputs), runs_(task, sandbox) {}
 
   // For each grade that this command has recorded.
-  void add(const exercise::Grade& graded) { runs_.add(graded, folder_.revision()); }
-  // Returns the names of the two forms. It writes nothing after a signal, or for a single row without lessons' inputs.
+  void add(const exercise::Grade& graded);
+  // Returns the names of the two forms. It writes nothing after a signal, or for a single row without any answers.
   // The error and the notes are one line.
   tl::expected<std::vector<std::string>, std::string> write(std::vector<std::string>& notes) const;
 
@@ -46,6 +47,7 @@ class ClassReporter {
   const exercise::GradeFolder& folder_;
   const LessonInputs& inputs_;
   ExampleRuns runs_;
+  std::set<std::string> graded_;  // the names of the submissions, as cells
 };
 
 }  // namespace orrery::cli

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "commands/dispatch/named_output.h"
+#include "commands/dispatch/other_programs.h"
 #include "commands/dispatch/shared_options.h"
 #include "commands/exercise/command_exercise.h"
 
@@ -21,6 +22,7 @@ struct GradeOptions {
 };
 
 [[gnu::weak]] ExitCode grade_command(const GradeOptions& options);
+[[gnu::weak]] void withdraw_grade_reports(const Command& command, const Words& surplus);
 
 inline constexpr const char* kGradeExamples = R"(Examples:
   orrery grade circuit-breaker my-breaker/solution.py
@@ -70,7 +72,7 @@ inline Command declare_grade(GradeOptions& options) {
       .excludes("--stage");
   command
       .option("--course", "PATH", options.course,
-              "The site or course file that has the lessons' questions (default: the shipped course)")
+              "The site or course file of the students' saved work (default: the shipped course)")
       .reads({FileKind::course_file})
       .excludes("--stage");
   command.option("-o,--out,--output", "DIR", options.folder, "Folder for the results (default results/grades/EXERCISE)")
@@ -78,6 +80,7 @@ inline Command declare_grade(GradeOptions& options) {
   add_jobs(command, options.jobs);
   command.flag("--json", options.json, "Print the grades as one JSON document");
   command.flag("--no-sandbox", options.no_sandbox, "Run submissions with your own rights; only for code you trust");
+  command.withdraw_report = withdrawal_in_tools(withdraw_grade_reports);
   return command;
 }
 

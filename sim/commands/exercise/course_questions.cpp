@@ -29,13 +29,23 @@ tl::expected<CourseQuestions, std::string> CourseQuestions::open(const std::stri
   const auto course = teaching::read_course(path.empty() ? library_directory() + "/course.yaml" : path);
   if (!course) return tl::unexpected(course.error());
   const CourseNames names(*course, {});
-  for (std::size_t i = 0; i < course->items.size(); ++i)
-    if (const auto* entry = std::get_if<lesson::Entry>(&course->items[i].content))
+  for (std::size_t i = 0; i < course->items.size(); ++i) {
+    const auto& content = course->items[i].content;
+    if (const auto* entry = std::get_if<lesson::Entry>(&content))
       found.pages_.push_back({names.item(i) + ".html", {}, *entry});
+    else if (const auto* task = std::get_if<exercise::Exercise>(&content))
+      found.homework_names_.emplace(task->title, names.item(i));
+    else if (const auto* rules = std::get_if<challenge::Challenge>(&content))
+      found.homework_names_.emplace(rules->title, names.item(i));
+  }
   return found;
 } catch (const std::filesystem::filesystem_error& error) {
   return tl::unexpected(
       fmt::format("orrery grade: --course: {}: {}\n", error.path1().string(), error.code().message()));
+}
+
+std::string CourseQuestions::homework_name(const std::string& title) const {
+  return homework_names_.count(title) == 1 ? homework_names_.find(title)->second : "";
 }
 
 std::vector<class_report::LessonQuestions> CourseQuestions::read(const std::set<std::string>& wanted,

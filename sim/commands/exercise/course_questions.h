@@ -1,6 +1,7 @@
 // Finds the questions of a course's lessons: in its exported site, or by running the lessons of its course file.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -21,6 +22,9 @@ class CourseQuestions {
   std::vector<class_report::LessonQuestions> read(const std::set<std::string>& wanted,
                                                   std::vector<std::string>& notes) const;
 
+  // The name under which the course's site saves the homework. Empty unless a course file has one item with this title.
+  std::string homework_name(const std::string& title) const;
+
  private:
   struct Page {
     std::string name;
@@ -29,6 +33,7 @@ class CourseQuestions {
   };
 
   std::vector<Page> pages_;
+  std::multimap<std::string, std::string> homework_names_;  // by title
 };
 
 }  // namespace orrery::cli

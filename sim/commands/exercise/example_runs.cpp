@@ -6,7 +6,9 @@
 
 #include "commands/inspect/run_queries.h"
 #include "export/run_formats.h"
+#include "output/digest.h"
 #include "output/temporary.h"
+#include "program/hidden_text.h"
 #include "run/launch.h"
 #include "run_file/writer.h"
 #include "teaching/challenge/stage.h"
@@ -21,6 +23,15 @@ namespace {
 constexpr std::int64_t kExampleEventsMax = 50'000;
 
 std::string first_error_line(const std::string& text) { return text.substr(0, text.find('\n')); }
+
+// The names in these are not the student's own.
+std::string authors_text(const exercise::Exercise& task) {
+  std::string text = output::file_content(task.folder / exercise::kTaskFile).value_or("");
+  for (const exercise::Part& part : task.parts)
+    text += "\n" + output::file_content(task.folder / part.skeleton).value_or("");
+  for (const exercise::Stage& stage : task.stages) text += "\n" + stage.written;
+  return text;
+}
 
 tl::expected<std::string, std::string> example_page(const std::string& trace) {
   const auto file = run_file::RunFile::open(trace);
@@ -45,8 +56,7 @@ void ExampleRuns::add(const exercise::Grade& graded, const exercise::GradeRow& r
 }
 
 tl::expected<ScenarioText, std::string> ExampleRuns::prepare(const Example& example) const {
-  namespace fs = std::filesystem;
-  exercise::Unpacked unpacked =
+  const exercise::Unpacked unpacked =
       exercise::unpack(task_, example.submission, sandbox_ != nullptr ? sandbox_->folder() : "");
   if (exercise::submission_digest(unpacked) != example.digest)
     return tl::unexpected(std::string("its files have changed since they were graded"));
@@ -54,19 +64,10 @@ tl::expected<ScenarioText, std::string> ExampleRuns::prepare(const Example& exam
     const auto stage = std::ranges::find(rules->stages, example.stage->id, &challenge::Stage::id);
     return challenge::stage_text(*rules, *stage, exercise::anonymous_design(*rules, unpacked));
   }
-  // An error names the program's file, and students often name that after themselves.
-  for (auto& [file, program] : unpacked.programs) {
-    const fs::path neutral = fs::path(program).replace_filename(file);
-    std::error_code error;
-    if (program.ends_with(".py") && neutral != program &&
-        fs::copy_file(sandbox_->folder() / program, sandbox_->folder() / neutral, fs::copy_options::overwrite_existing,
-                      error))
-      program = neutral;
-  }
   return exercise::bind_stage(*example.stage, unpacked, *sandbox_).map([&] { return example.run.scenario; });
 }
 
-tl::expected<std::string, std::string> ExampleRuns::page_of(const std::string& id) const {
+tl::expected<std::string, std::string> ExampleRuns::page_of(const std::string& id, class_report::Form form) const {
   const Example& example = examples_.at(id);
   const auto failure = [&](const std::string& why) {
     return tl::unexpected(fmt::format("the run of {} in the stage {} has no page: {}", example.submission.name,
@@ -81,8 +82,10 @@ tl::expected<std::string, std::string> ExampleRuns::page_of(const std::string& i
   if (!trace) return failure(trace.error());
   RunRequest request;
   request.seed = example.run.seed;
-  const auto result =
-      launch([&] { return run_file::run_traced(*scenario, request, *trace, run_file::EventForm::packed); });
+  const auto result = launch([&] {
+    if (form == class_report::Form::anonymous) program::hide_program_text(authors_text(task_));
+    return run_file::run_traced(*scenario, request, *trace, run_file::EventForm::packed);
+  });
   if (!result) return failure(result.error().text);
   if (!result->run_file_error.empty()) return failure(result->run_file_error);
   if (challenge::earns_points(*result)) return failure("it passed when it was repeated");

@@ -6,6 +6,7 @@
 
 #include <tl/expected.hpp>
 
+#include "teaching/class_report/summary.h"
 #include "teaching/exercise/grade_table.h"
 
 namespace orrery::cli {
@@ -19,7 +20,7 @@ class ExampleRuns {
   void add(const exercise::Grade& graded, const exercise::GradeRow& revision);
   bool has(const std::string& id) const { return examples_.contains(id); }
   // Repeats the run with this exercise::run_id(), and replaces what the sandbox holds. The error is one line.
-  tl::expected<std::string, std::string> page_of(const std::string& id) const;
+  tl::expected<std::string, std::string> page_of(const std::string& id, class_report::Form form) const;
 
  private:
   struct Example {
@@ -29,7 +30,7 @@ class ExampleRuns {
     fuzz::Shrunk run;
   };
 
-  // Binds the programs, and returns the scenario. Neither has a name that the student chose for a file or a group.
+  // Binds the programs, and returns the scenario. That of a design has none of the student's text.
   tl::expected<ScenarioText, std::string> prepare(const Example& example) const;
 
   const exercise::Exercise& task_;

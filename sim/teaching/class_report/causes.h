@@ -10,7 +10,7 @@ namespace orrery::class_report {
 
 struct Cause {
   std::string text;
-  // Not empty if the text may quote a student's file. It then says the same without any quotation.
+  // Not empty if the text may quote a student's file. It then says the same without any of the student's words.
   std::string general_text = {};
 };
 
@@ -18,8 +18,8 @@ struct Cause {
 Cause cause_in_reason(const std::string& reason, bool is_design);
 // The label of the goal that a design's reason begins with, if it does.
 std::optional<std::string> missed_goal(const std::string& reason);
-// Why a design is not allowed.
-Cause cause_of_problem(const challenge::Problem& problem);
+// Why a design is not allowed. The challenge may be null.
+Cause cause_of_problem(const challenge::Problem& problem, const challenge::Challenge* challenge);
 
 inline constexpr const char* kAboveBudget = "The price is above the budget";
 

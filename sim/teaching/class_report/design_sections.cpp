@@ -75,11 +75,14 @@ std::string parts_section(const Report& report) {
   std::map<std::string, std::vector<const Student*>> users;
   for (const challenge::Part& part : report.exercise.challenge->parts) users[part.name];
   BarChart chart = design_chart("Parts");
+  chart.count_max = report.summary.graded;
   std::size_t unrecorded = 0;
   for (const Student& student : report.summary.students) {
     if (!student.points) continue;
-    ++(student.record.design ? chart.count_max : unrecorded);
-    if (!student.record.design) continue;
+    if (!student.record.design) {
+      ++unrecorded;
+      continue;
+    }
     for (const std::string& part : student.record.design->parts)
       if (std::ranges::count(users[part], &student) == 0) users[part].push_back(&student);
   }
@@ -89,7 +92,9 @@ std::string parts_section(const Report& report) {
     chart.bars.push_back(bar_of_designs(part, designs));
     chart.bars.back().note = percent_text(designs.size(), chart.count_max);
   }
-  std::string content = chart.count_max == 0 ? "" : remark("The designs that use each part.") + svg_of(chart);
+  std::string content = chart.count_max == unrecorded
+                            ? ""
+                            : remark("The designs that use each part.") + total_remark(chart.count_max) + svg_of(chart);
   if (unrecorded > 0)
     content +=
         remark(fmt::format("An earlier release graded {} without recording the parts. Repeat the command for "

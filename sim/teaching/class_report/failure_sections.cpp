@@ -32,11 +32,11 @@ std::string run_link(const Report& report, const ExampleRun& run) {
   const std::string text = report.form == Form::anonymous
                                ? "Watch one of these runs"
                                : "Watch the run of " + name_of(report.summary.students[run.student]);
-  return element("p", fmt::format(R"(<a href="{}" target="_blank">{}</a>{})", xml_text(run_page_name(run.id)),
-                                  xml_text(text), run.is_private ? " (its page shows a private seed)" : ""));
+  return element("p", fmt::format(R"(<a href="{}" target="_blank">{}</a>{})",
+                                  xml_text(run_page_name(report.exercise, run.id, report.form)), xml_text(text),
+                                  run.is_private ? " (its page shows a private seed)" : ""));
 }
 
-// Text that two different submissions share is no student's own.
 bool has_different_files(const Report& report, const Group& group) {
   std::set<std::string> digests;
   for (const std::size_t one : group.members)
@@ -44,9 +44,8 @@ bool has_different_files(const Report& report, const Group& group) {
   return digests.size() > 1;
 }
 
-std::string cause_text(const Report& report, const Group& group, const Cause& cause) {
-  const bool is_personal = !cause.general_text.empty() && !has_different_files(report, group);
-  std::string text = report.form == Form::anonymous && is_personal ? cause.general_text : cause.text;
+std::string cause_text(const Cause& cause) {
+  std::string text = cause.text;
   // A quotation may begin with a path or a name, whose case matters.
   if (cause.general_text.empty() && !text.empty() && ascii::is_lower(text.front())) text.front() += 'A' - 'a';
   return text;
@@ -62,7 +61,8 @@ std::string sample_markup(const Report& report, const Group& group, const Failur
     return std::ranges::count(report.summary.students[one].record.problems, failure.sample, &challenge::Problem::text) >
            0;
   };
-  if (has_different_files(report, group) && std::ranges::all_of(group.members, has_sample))
+  if (report.form == Form::named && has_different_files(report, group) &&
+      std::ranges::all_of(group.members, has_sample))
     return text_element("p", failure.sample);
   std::vector<std::string> goals;
   goals.reserve(failure.goals.size());
@@ -104,8 +104,7 @@ std::string traits_table(const Report& report, const Group& group) {
 std::string group_card(const Report& report, const Group& group) {
   std::string content;
   for (const Failure& failure : group.failures)
-    content += element("h3", text_element("small", place_text(report, failure)) +
-                                 xml_text(cause_text(report, group, failure.cause))) +
+    content += element("h3", text_element("small", place_text(report, failure)) + xml_text(cause_text(failure.cause))) +
                sample_markup(report, group, failure) +
                (failure.run ? run_link(report, *failure.run) : missing_run_remark(report, group, failure));
   if (const std::string parts = parts_text(report.summary.students[*group.members.begin()]);
@@ -159,15 +158,14 @@ std::string misconceptions_section(const Report& report) {
 
 std::string failures_section(const Report& report) {
   const std::string title = report.exercise.challenge ? "Causes of failure" : "First failures";
-  BarChart chart{title, {{"", kBadColor}}, report.summary.students.size()};
+  BarChart chart{title, {{"", kBadColor}}, report.summary.graded};
   std::string cards;
   for (const Group& group : report.summary.groups) {
     for (const Failure& failure : group.failures)
       if (chart.bars.size() < kCauseBarsMax)
-        chart.bars.push_back(
-            {fmt::format("{} · {}", place_text(report, failure), cause_text(report, group, failure.cause)),
-             {group.members.size()},
-             percent_text(group.members.size(), chart.count_max)});
+        chart.bars.push_back({fmt::format("{} · {}", place_text(report, failure), cause_text(failure.cause)),
+                              {group.members.size()},
+                              percent_text(group.members.size(), chart.count_max)});
     cards += group_card(report, group);
   }
   if (cards.empty()) return {};
@@ -175,7 +173,7 @@ std::string failures_section(const Report& report) {
       "failures", title,
       remark(report.exercise.challenge ? "The most common first. A design counts in each stage that it fails."
                                        : "The most common first. A program counts in the first stage that it fails.") +
-          svg_of(chart) + cards);
+          total_remark(chart.count_max) + svg_of(chart) + cards);
 }
 
 }  // namespace orrery::class_report

@@ -85,9 +85,12 @@ std::string stages_section(const Report& report) {
     std::vector<std::size_t> counts(chart.series.size());
     for (const Student& student : report.summary.students) ++counts[static_cast<std::size_t>(student.stages[stage])];
     const std::size_t graded = report.summary.students.size() - counts.back();
-    chart.bars.push_back({report.exercise.stages[stage].title, counts, percent_text(counts.front(), graded)});
+    // A stage that was added later has no result in the older rows.
+    const std::string share = graded == report.summary.graded ? percent_text(counts.front(), graded)
+                                                              : fmt::format("{} of {}", counts.front(), graded);
+    chart.bars.push_back({report.exercise.stages[stage].title, counts, share});
   }
-  return section("stages", chart.title, svg_of(chart));
+  return section("stages", chart.title, total_remark(report.summary.graded) + svg_of(chart));
 }
 
 std::string student_row(const Report& report, const Student& student) {
@@ -134,7 +137,14 @@ std::vector<BarSeries> result_series(const std::string& passed, const std::strin
       {passed, kGoodColor}, {failed, kBadColor}, {"not allowed", kRefusedColor}, {"without a grade", kNeutralColor}};
 }
 
-std::string run_page_name(const std::string& id) { return fmt::format("{}/{}.html", exercise::kExampleRunsFolder, id); }
+std::string total_remark(std::size_t graded) {
+  return remark(fmt::format("100% is {}.", counted_noun(graded, "graded submission")));
+}
+
+std::string run_page_name(const exercise::Exercise& exercise, const std::string& id, Form form) {
+  const bool hides_text = form == Form::anonymous && !exercise.challenge;
+  return fmt::format("{}/{}.html", hides_text ? exercise::kAnonymousRunsFolder : exercise::kExampleRunsFolder, id);
+}
 
 std::string report_page(const exercise::Exercise& exercise, const Summary& summary, const AnswerTally& answers,
                         Form form) {

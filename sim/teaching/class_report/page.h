@@ -1,7 +1,6 @@
 // The class report as one HTML page. It has no script, and loads no other file.
 #pragma once
 
-#include <cstdint>
 #include <string>
 
 #include "teaching/class_report/answer_tally.h"
@@ -9,13 +8,12 @@
 
 namespace orrery::class_report {
 
-// The anonymous form has no name, id or file name. It quotes a student's file only if another one has the same text.
-enum class Form : std::uint8_t { named, anonymous };
-
+// The summary must be one for the same form.
 std::string report_page(const exercise::Exercise& exercise, const Summary& summary, const AnswerTally& answers,
                         Form form);
 
-// Where the page expects that of a run, relative to itself.
-std::string run_page_name(const std::string& id);
+// Where the page expects that of a run, relative to itself. A design's run has no text of its student, so both forms
+// share it.
+std::string run_page_name(const exercise::Exercise& exercise, const std::string& id, Form form);
 
 }  // namespace orrery::class_report

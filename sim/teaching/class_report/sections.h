@@ -20,6 +20,9 @@ std::string name_of(const Student& student);
 // A series for each Result, in its order. A failure of a whole submission and of a stage have different names.
 std::vector<BarSeries> result_series(const std::string& passed, const std::string& failed);
 
+// Says what the percentages of a chart refer to.
+std::string total_remark(std::size_t graded);
+
 // In failure_sections.cpp.
 std::string misconceptions_section(const Report& report);
 std::string failures_section(const Report& report);

@@ -45,7 +45,8 @@ Student student_of(const exercise::Exercise& exercise, const exercise::RecordedR
 
 class Summarizer {
  public:
-  Summarizer(const exercise::Exercise& exercise, const HasPage& has_page) : exercise_(exercise), has_page_(has_page) {}
+  Summarizer(const exercise::Exercise& exercise, Form form, const HasPage& has_page)
+      : exercise_(exercise), form_(form), has_page_(has_page) {}
 
   Summary run(const std::vector<exercise::RecordedRow>& rows) && {
     summary_.stages.resize(exercise_.stages.size());
@@ -68,12 +69,15 @@ class Summarizer {
   }
 
   void add_student(Student added) {
+    if (auto& design = added.record.design; design && design->has_unchecked_values && form_ == Form::anonymous)
+      design->values.clear();
+    if (added.points) ++summary_.graded;
     const std::size_t position = summary_.students.size();
     const Student& student = summary_.students.emplace_back(std::move(added));
     if (student.record.design && student.points) designs_[position] = *student.record.design;
     if (student.result == Result::not_allowed)
       for (const challenge::Problem& problem : student.record.problems)
-        add_failure(position, {std::nullopt, cause_of_problem(problem), problem.text});
+        add_failure(position, {std::nullopt, cause_of_problem(problem, exercise_.challenge.get()), problem.text});
     const bool is_design = exercise_.challenge != nullptr;
     bool is_first = true;
     for (std::size_t stage = 0; stage < student.stages.size(); ++stage) {
@@ -86,7 +90,11 @@ class Summarizer {
     }
   }
 
-  void add_failure(std::size_t student, const Failure& failure) {
+  void add_failure(std::size_t student, Failure failure) {
+    if (form_ == Form::anonymous && !failure.cause.general_text.empty()) {
+      failure.cause.text = failure.cause.general_text;
+      failure.sample.clear();
+    }
     groups_.try_emplace({failure.stage, failure.cause.text}, Group{{}, {failure}})
         .first->second.members.insert(student);
   }
@@ -154,6 +162,7 @@ class Summarizer {
   }
 
   const exercise::Exercise& exercise_;
+  Form form_;
   const HasPage& has_page_;
   Summary summary_;
   std::map<std::pair<std::optional<std::size_t>, std::string>, Group> groups_;  // by stage and cause
@@ -162,9 +171,9 @@ class Summarizer {
 
 }  // namespace
 
-Summary summarize(const exercise::Exercise& exercise, const std::vector<exercise::RecordedRow>& rows,
+Summary summarize(const exercise::Exercise& exercise, const std::vector<exercise::RecordedRow>& rows, Form form,
                   const HasPage& has_page) {
-  return Summarizer(exercise, has_page).run(rows);
+  return Summarizer(exercise, form, has_page).run(rows);
 }
 
 }  // namespace orrery::class_report

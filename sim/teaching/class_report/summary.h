@@ -13,6 +13,9 @@
 
 namespace orrery::class_report {
 
+// The anonymous form has no name, id or file name, and no text from a submission.
+enum class Form : std::uint8_t { named, anonymous };
+
 enum class Result : std::uint8_t { passed, failed, not_allowed, ungraded };
 
 struct Student {
@@ -58,13 +61,14 @@ struct Summary {
   std::vector<Outcome> stages = {};
   std::vector<Group> groups = {};  // the largest first
   std::vector<Misconception> misconceptions = {};
+  std::size_t graded = 0;  // the students who have points; every percentage of the class refers to them
 };
 
 // Whether the run with this id has a page. It may write that page first.
 using HasPage = std::function<bool(const std::string& id)>;
 
 // Takes one row for each student.
-Summary summarize(const exercise::Exercise& exercise, const std::vector<exercise::RecordedRow>& rows,
+Summary summarize(const exercise::Exercise& exercise, const std::vector<exercise::RecordedRow>& rows, Form form,
                   const HasPage& has_page);
 
 }  // namespace orrery::class_report

@@ -203,8 +203,13 @@ bool has_own_folder(const Exercise& exercise) {
 }
 
 std::string short_name(const Exercise& exercise) {
-  if (!has_own_folder(exercise)) return exercise.challenge->name;
-  return fs::weakly_canonical(exercise.folder / kExerciseFile).parent_path().filename();
+  return short_name_of_file(exercise.challenge ? fs::path(exercise.challenge->path) : exercise.folder / kExerciseFile);
+}
+
+std::string short_name_of_file(const fs::path& file) {
+  if (file.filename() != kExerciseFile && file.filename() != kChallengeFile) return file.stem();
+  std::error_code error;
+  return fs::weakly_canonical(file.parent_path() / kExerciseFile, error).parent_path().filename();
 }
 
 bool is_shipped(const Exercise& exercise) {

@@ -52,6 +52,7 @@ struct Exercise {
   std::vector<Stage> stages;
   std::shared_ptr<const challenge::Challenge> challenge = {};  // null for a programming exercise
   std::string warnings = {};                                   // the text to show, with its final newline
+  std::string name_in_course = {};  // under which a site saves its homework; empty unless the course is known
 };
 
 // Reads what exercise_file() finds. The error is the text to show, with its final newline.
@@ -62,6 +63,7 @@ language::Format file_format();
 bool has_own_folder(const Exercise& exercise);
 // The name of that folder or file, however the user spelled its path.
 std::string short_name(const Exercise& exercise);
+std::string short_name_of_file(const std::filesystem::path& file);  // for an exercise_file(), which need not be valid
 bool is_shipped(const Exercise& exercise);
 
 // The options that bind the stage's groups to the files in the folder, each after a space: " --node

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cctype>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -23,10 +22,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr const char* kGradesFile = "grades.csv";
 // A commit installs files in the order of their names, so a row is in this one before it leaves the table.
 constexpr const char* kEarlierGradesFile = "earlier-grades.csv";
-constexpr const char* kGradescopeFile = "results.json";
 constexpr const char* kFailuresFolder = "failures";
 // In the column `results`: the top of the folder. A subfolder is "./NAME".
 constexpr std::string_view kTopFolder = ".";
@@ -62,15 +59,24 @@ std::string subfolder_in(const std::string& cell) {
   return cell.starts_with("./") && cell.find_first_of("./", 2) == std::string::npos ? cell.substr(2) : "";
 }
 
-// "ID.yaml" or "ID-2.yaml". The folder may also hold what `orrery fuzz` found.
-bool is_failure_of(const Stage& stage, std::string_view name) {
-  const std::size_t end = name.find_first_not_of("-0123456789", stage.id.size());
-  return name.starts_with(stage.id) && end != std::string_view::npos && name.substr(end) == ".yaml";
+// `wanted`, with a number if a row or Orrery has that subfolder. The result is a cell.
+std::string unused_subfolder(const std::string& wanted, const std::vector<GradeRow>& rows) {
+  std::set<std::string> taken{kFailuresFolder, kPrivateFolder, kEarlierFolder, kExampleRunsFolder,
+                              kAnonymousRunsFolder};
+  for (const GradeRow& row : rows) taken.insert(subfolder_in(cell_in(row, "results")));
+  std::string name = wanted;
+  for (int number = 2; taken.contains(name); ++number) name = fmt::format("{}-{}", wanted, number);
+  return "./" + name;
 }
 
-// With the number that free_name() may have added.
-bool is_platform_file(std::string_view name) {
-  return (name.starts_with(kMoodle) || name.starts_with(kCanvas)) && (name.ends_with(".csv") || name.ends_with(".zip"));
+// "ID.yaml" or "ID-2.yaml". The folder may also hold what `orrery fuzz` found.
+bool is_failure_of(std::string_view stage, std::string_view name) {
+  const std::size_t end = name.find_first_not_of("-0123456789", stage.size());
+  return name.starts_with(stage) && end != std::string_view::npos && name.substr(end) == ".yaml";
+}
+
+bool is_submission_result(const fs::path& name) {
+  return name.filename() == kGradescopeFile || name.parent_path().filename() == kFailuresFolder;
 }
 
 std::string points_text(const GradeRow& row) {
@@ -100,13 +106,11 @@ std::string record_file(const GradeRow& row, const std::string& runtime) {
 
 }  // namespace
 
-bool is_class_report(std::string_view name) { return name.starts_with(kClassReportStem) && name.ends_with(".html"); }
-
 GradeFolder::GradeFolder(const Exercise& exercise, const fs::path& path, std::vector<std::string> submissions,
                          const Grading& grading)
     : exercise_(exercise),
-      exercise_name_(short_name(exercise)),
-      path_(path.empty() ? fs::path("results/grades") / exercise_name_ : path),
+      files_(path, short_name(exercise)),
+      path_(files_.folder()),
       submissions_(std::move(submissions)),
       folders_(result_folders(submissions_)),
       runtime_(runtime_of(exercise, grading.is_sandboxed)) {
@@ -144,31 +148,51 @@ std::vector<GradeRow> GradeFolder::read_rows() const {
   for (GradeRow& row : rows) submissions.push_back(row["submission"]);
   const std::vector<std::string> folders = result_folders(submissions);
   for (std::size_t i = 0; i < rows.size(); ++i)
-    rows[i].insert({{"exercise", exercise_name_},
+    rows[i].insert({{"exercise", files_.name()},
                     {"program", program_cell(submissions[i])},
                     {"results", rows.size() == 1 ? std::string(kTopFolder) : "./" + folders[i]}});
   return rows;
 }
 
+// Cells are compared as they are written, because writing may have escaped them.
+bool GradeFolder::is_of_exercise(const GradeRow& row) const {
+  return csv_cell(cell_in(row, "exercise")) == csv_cell(files_.name());
+}
+
 GradeRow& GradeFolder::place(std::size_t position, std::vector<GradeRow>& rows) const {
   const std::string program = program_cell(submissions_[position]);
-  GradeRow* own = nullptr;
-  std::set<std::string> taken{kFailuresFolder, kPrivateFolder, kExampleRunsFolder};
-  for (GradeRow& row : rows) {
-    // As cells, because writing may have escaped them.
-    if (csv_cell(row["program"]) == csv_cell(program) && csv_cell(row["exercise"]) == csv_cell(exercise_name_))
-      own = &row;
-    else if (submissions_.size() == 1 && row["results"] == kTopFolder)
-      row["results"].clear();
-    taken.insert(subfolder_in(row["results"]));
-  }
+  const auto own = std::ranges::find_if(rows, [&](const GradeRow& row) {
+    return is_of_exercise(row) && csv_cell(cell_in(row, "program")) == csv_cell(program);
+  });
   GradeRow& row =
-      own != nullptr ? *own : rows.emplace_back(GradeRow{{"exercise", exercise_name_}, {"program", program}});
-  if (!subfolder_in(row["results"]).empty()) return row;
-  std::string name = folders_[position];
-  for (int number = 2; taken.contains(name); ++number) name = fmt::format("{}-{}", folders_[position], number);
-  row["results"] = submissions_.size() == 1 ? std::string(kTopFolder) : "./" + name;
+      own != rows.end() ? *own : rows.emplace_back(GradeRow{{"exercise", files_.name()}, {"program", program}});
+  if (subfolder_in(row["results"]).empty())
+    row["results"] = submissions_.size() == 1 ? std::string(kTopFolder) : unused_subfolder(folders_[position], rows);
   return row;
+}
+
+void GradeFolder::vacate_top(output::OutputFolder& out, std::vector<GradeRow>& rows, const GradeRow& successor) const {
+  const auto top = std::ranges::find_if(
+      rows, [&](const GradeRow& row) { return &row != &successor && cell_in(row, "results") == kTopFolder; });
+  if (top == rows.end()) return;
+  const auto is_its_failure = [row = *top](std::string_view name) {
+    constexpr std::string_view kPrefix = "stage_";
+    return std::ranges::any_of(row, [&](const auto& cell) {
+      return cell.first.starts_with(kPrefix) && is_failure_of(cell.first.substr(kPrefix.size()), name);
+    });
+  };
+  const std::string cell = unused_subfolder(result_folders({(*top)["submission"], submissions_.front()}).front(), rows);
+  const fs::path folder = subfolder_in(cell);
+  std::error_code error;
+  const bool has_results = fs::exists(path_ / kGradescopeFile, error);
+  (*top)["results"] = has_results ? cell : "";
+  if (has_results) out.copy(folder / kGradescopeFile, path_ / kGradescopeFile);
+  // A failure's input files are in `data`.
+  for (fs::recursive_directory_iterator at(path_ / kFailuresFolder, error), end; at != end; at.increment(error))
+    if (const std::string name = at->path().filename();
+        at.depth() > 0 ? !name.starts_with('.') && at->is_regular_file(error) : is_its_failure(name))
+      out.copy(folder / at->path().lexically_relative(path_), at->path());
+  out.remove(kFailuresFolder, is_its_failure);
 }
 
 tl::expected<void, std::string> GradeFolder::check() const {
@@ -205,18 +229,21 @@ std::string GradeFolder::update_table(output::OutputFolder& out, std::vector<Gra
   row.insert(revision_.begin(), revision_.end());
   for (const char* column : {"exercise", "program", "results"}) row[column] = old[column];
   for (GradeRow& any : rows) {
+    if (!is_of_exercise(any)) continue;
     const std::string difference = revision_difference(any, revision_);
     any["warning"] = difference.empty() ? "" : "unlike the latest row, graded with " + difference;
   }
+  files_.record_first(out);
   out.add(kGradesFile, grade_table_text(exercise_, rows));
   out.add(fmt::format("{}/{}.seeds", kPrivateFolder, row["seeds_digest"]), seeds_);
   const bool has_changed = points_text(old) != points_text(row);
-  if (has_changed)
-    out.remove({}, [](std::string_view name) { return is_platform_file(name) || is_class_report(name); });
+  if (has_changed) files_.remove_reports(out);
   const bool is_repeated = !has_changed && old["status"] == row["status"] &&
                            old["submission_digest"] == row["submission_digest"] &&
                            revision_difference(old, row).empty();
-  if (old["status"].empty() || is_repeated) return {};
+  const bool replaces_grade = !old["status"].empty() && !is_repeated;
+  files_.keep_earlier(out, replaces_grade ? is_submission_result : nullptr);
+  if (!replaces_grade) return {};
   std::vector<GradeRow> earlier = read_grade_table(output::file_content(path_ / kEarlierGradesFile).value_or(""));
   old["warning"] = old["results"] = "";
   earlier.push_back(old);
@@ -231,13 +258,14 @@ tl::expected<std::string, std::string> GradeFolder::save(std::size_t position, G
   out.lock();
   std::vector<GradeRow> rows = read_rows();
   GradeRow& row = place(position, rows);
+  if (!is_partial && submissions_.size() == 1) vacate_top(out, rows, row);
   std::string note = is_partial ? "" : update_table(out, rows, row, graded);
 
   std::set<fs::path> folders{subfolder_in(row["results"])};
   if (submissions_.size() == 1) folders.emplace();
   const auto remove_failures = [&](const fs::path& folder) {
     out.remove(folder / kFailuresFolder, [this](std::string_view name) {
-      return std::ranges::any_of(exercise_.stages, [&](const Stage& stage) { return is_failure_of(stage, name); });
+      return std::ranges::any_of(exercise_.stages, [&](const Stage& stage) { return is_failure_of(stage.id, name); });
     });
   };
   for (const fs::path& folder : folders) {
@@ -268,7 +296,8 @@ tl::expected<std::string, std::string> GradeFolder::save(std::size_t position, G
 }
 
 std::vector<std::string> GradeFolder::mixed_revisions() const {
-  const std::vector<GradeRow> rows = read_rows();
+  std::vector<GradeRow> rows = read_rows();
+  std::erase_if(rows, [this](const GradeRow& row) { return !is_of_exercise(row); });
   std::map<std::string, int> counts;
   for (const GradeRow& row : rows) ++counts[revision_difference(row, revision_)];
   std::vector<std::string> notes;
@@ -282,7 +311,7 @@ std::vector<std::string> GradeFolder::mixed_revisions() const {
 GradeRecord GradeFolder::record_of(const GradeRow& row) const {
   std::optional<GradeRecord> found;
   for (const std::string& runtime : {runtime_, runtime_of(exercise_, true), runtime_of(exercise_, false)})
-    if (!found) found = read_record(output::file_content(path_ / record_file(row, runtime)).value_or(""), row);
+    if (!found) found = read_record(path_ / record_file(row, runtime), row);
   GradeRecord record = std::move(found).value_or(GradeRecord());
   // An earlier release recorded no feedback, but wrote the results that it is made from.
   const std::string results = cell_in(row, "results"), folder = subfolder_in(results);
@@ -294,46 +323,8 @@ GradeRecord GradeFolder::record_of(const GradeRow& row) const {
 std::vector<RecordedRow> GradeFolder::recorded_rows() const {
   std::vector<RecordedRow> rows;
   for (const GradeRow& row : read_rows())
-    if (csv_cell(cell_in(row, "exercise")) == csv_cell(exercise_name_)) rows.push_back({row, record_of(row)});
+    if (is_of_exercise(row)) rows.push_back({row, record_of(row)});
   return rows;
-}
-
-tl::expected<std::vector<std::string>, std::string> GradeFolder::write_platform_files(
-    std::optional<Worksheet> worksheet, std::vector<std::string>& notes) const {
-  output::OutputFolder out(path_);
-  out.lock();
-  const std::string copy = fmt::format("{}/{}-worksheet.csv", kPrivateFolder, exercise_name_);
-  if (worksheet) {
-    out.add(copy, worksheet->csv());
-  } else if (std::error_code error; fs::exists(path_ / copy, error)) {
-    auto earlier = read_worksheet(path_ / copy);
-    if (!earlier) return tl::unexpected(earlier.error());
-    worksheet = *std::move(earlier);
-  }
-  const std::vector<RecordedRow> recorded = recorded_rows(), students = one_row_each(recorded);
-  std::vector<GradeRow> rows;
-  Comments comments;
-  for (const auto& [row, record] : recorded) {
-    rows.push_back(row);
-    if (!record.feedback.empty()) comments[cell_in(row, "program")] = feedback_html(record.feedback);
-  }
-  std::vector<std::string> names;
-  const auto add = [&](const std::string& wanted, const std::string& content, const std::vector<std::string>& remarks) {
-    const std::string name = out.free_name(wanted);
-    if (!content.empty()) out.add(names.emplace_back(name), content);
-    for (const std::string& note : remarks) notes.push_back(fmt::format("{}: {}", name, note));
-  };
-  for (const auto& [platform, book, feedback] :
-       {std::tuple{kMoodle, moodle_gradebook(rows, worksheet, comments), moodle_feedback(students)},
-        {kCanvas, canvas_gradebook(rows, exercise_.title), canvas_feedback(students)}}) {
-    const auto zip = feedback.files.empty() ? std::string() : zip_of(feedback.files);
-    if (!zip) return tl::unexpected(zip.error());
-    add(fmt::format("{}.csv", platform), book.csv, book.notes);
-    add(fmt::format("{}-with-comments.csv", platform), book.commented_csv, {});
-    add(fmt::format("{}-feedback.zip", platform), *zip, feedback.notes);
-  }
-  out.remove({}, is_platform_file);
-  return out.commit().map([&] { return names; });
 }
 
 }  // namespace orrery::exercise

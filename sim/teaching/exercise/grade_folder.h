@@ -1,7 +1,8 @@
 // The folder of `orrery grade`: grades.csv, and each submission's results.json and shrunk failures.
 //
 // Submissions that are graded together get a subfolder each, and keep it. The results of one that is graded alone are
-// at the top, where Gradescope reads them, and also in its subfolder if it has one.
+// at the top, where Gradescope reads them, and also in its subfolder if it has one. If they are only at the top, they
+// move to a subfolder when the next submission takes their place.
 //
 // The subfolder `private` has the seeds behind each digest, and a record of each grade (grade_record.h) from which its
 // files can be written again. A resumed class does so, which also completes a save that was killed.
@@ -14,18 +15,14 @@
 #include <tl/expected.hpp>
 
 #include "output/output_folder.h"
+#include "teaching/exercise/assignment_files.h"
 #include "teaching/exercise/grade.h"
 #include "teaching/exercise/grade_record.h"
-#include "teaching/exercise/gradebook.h"
 
 namespace orrery::exercise {
 
-inline constexpr const char* kPrivateFolder = "private";
-inline constexpr const char* kClassReportStem = "class-report";
 inline constexpr const char* kExampleRunsFolder = "class-report-runs";
-
-// Whether a file at the top of the folder is a form of the class report. A changed grade removes it.
-bool is_class_report(std::string_view name);
+inline constexpr const char* kAnonymousRunsFolder = "class-report-anonymous-runs";
 
 // What decides a grade, besides the submission and the version of Orrery.
 struct Grading {
@@ -42,6 +39,7 @@ class GradeFolder {
               const Grading& grading);
 
   const std::filesystem::path& path() const { return path_; }
+  const AssignmentFiles& files() const { return files_; }
   // Before the grading: fails if a file of the user's is in the way.
   tl::expected<void, std::string> check() const;
   // The version and the digests of the exercise and the seeds, by their columns.
@@ -53,26 +51,25 @@ class GradeFolder {
   // Writes the results of the submission at this position, and adds or replaces its row. Sets each `example_file`.
   // Of a grade for only some stages, it writes just the failures. Returns a note if recorded points change.
   tl::expected<std::string, std::string> save(std::size_t position, Grade& graded, bool is_partial) const;
-  // A note for each way in which rows differ from this grading.
+  // A note for each way in which rows of this exercise differ from this grading.
   std::vector<std::string> mixed_revisions() const;
   // The rows of this exercise.
   std::vector<RecordedRow> recorded_rows() const;
-  // Writes the files that Moodle and Canvas import, and returns their names. A worksheet also serves later gradings.
-  tl::expected<std::vector<std::string>, std::string> write_platform_files(std::optional<Worksheet> worksheet,
-                                                                           std::vector<std::string>& notes) const;
 
  private:
   std::string record_name(std::size_t position, const Grade& graded) const;
   GradeRecord record_of(const GradeRow& row) const;
   std::string update_table(output::OutputFolder& out, std::vector<GradeRow>& rows, GradeRow& row,
                            const Grade& graded) const;
+  void vacate_top(output::OutputFolder& out, std::vector<GradeRow>& rows, const GradeRow& successor) const;
+  bool is_of_exercise(const GradeRow& row) const;
   std::vector<GradeRow> read_rows() const;
   std::string program_cell(const std::string& submission) const;
   // The submission's row, added if necessary, whose column `results` then names its folder.
   GradeRow& place(std::size_t position, std::vector<GradeRow>& rows) const;
 
   const Exercise& exercise_;
-  std::string exercise_name_;
+  AssignmentFiles files_;
   std::filesystem::path path_;
   std::vector<std::string> submissions_, folders_;
   std::string seeds_, runtime_;

@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "editing/knob_values.h"
+#include "output/digest.h"
 #include "scenario/document/yaml_nodes.h"
 #include "teaching/challenge/edits.h"
 #include "teaching/exercise/design_file.h"
@@ -21,6 +23,8 @@ namespace {
 
 using RecordJson = nlohmann::ordered_json;
 
+constexpr std::string_view kSystem = "system.";
+
 void add_setting_values(const YamlNode& map, const std::string& prefix, RecordJson& values) {
   for (const YamlEntry& entry : map.entries)
     if (entry.value.is_map())
@@ -34,7 +38,6 @@ void add_chosen_defaults(const challenge::Challenge& challenge, const challenge:
   std::vector<gui::SettingField> fields = challenge::open_fields(challenge, design);
   for (const challenge::Placed& placed : design.placed)
     std::ranges::move(challenge::fields_of(design, placed), std::back_inserter(fields));
-  constexpr std::string_view kSystem = "system.";
   for (const gui::SettingField& field : fields) {
     const std::string_view fallback = field.parameter.default_text;
     const std::string outer = field.path.substr(0, field.path.rfind('.'));
@@ -45,20 +48,50 @@ void add_chosen_defaults(const challenge::Challenge& challenge, const challenge:
   }
 }
 
+challenge::Design submitted_design(const challenge::Challenge& challenge, const Unpacked& unpacked) {
+  return challenge::design_of(challenge, design_text(unpacked.files.at(unpacked.programs.at(challenge::kDesignFile))));
+}
+
+challenge::Design with_given_names(challenge::Design design) {
+  const challenge::Names names = std::exchange(design.names, {});
+  design.tree = names.given(design.tree);
+  for (challenge::Placed& placed : design.placed) {
+    placed.spot = {names.given(placed.spot.group), names.given(placed.spot.target)};
+    for (std::string& path : placed.tunable) path = names.given_path(path);
+  }
+  return design;
+}
+
+RecordJson written_values(const challenge::Challenge& challenge, const challenge::Design& design) {
+  RecordJson values = RecordJson::object();
+  if (const auto written = parse_map(design.text))
+    for (const challenge::OpenSetting& open : challenge.settings)
+      if (const auto value = gui::givenValue(*written, design.names.own_path(open.path));
+          value && open.path.starts_with(kSystem))
+        values[open.path.substr(kSystem.size())] = *value;
+  return values;
+}
+
 RecordJson design_record(const challenge::Challenge& challenge, const Grade& graded, const DesignReport& report) {
-  const challenge::Design design = anonymous_design(challenge, graded.unpacked);
+  const challenge::Design submitted = submitted_design(challenge, graded.unpacked);
+  const challenge::Design design = with_given_names(submitted);
   RecordJson placements = RecordJson::array(), values = RecordJson::object();
   for (const challenge::Placed& placed : design.placed)
     placements.push_back({{"part", placed.part->name}, {"spot", placed.spot.text()}});
   if (const YamlNode* system = child(design.tree, "system")) add_setting_values(*system, "", values);
   add_chosen_defaults(challenge, design, values);
-  return {{"parts", report.parts}, {"placements", placements}, {"values", values}};
+  return {{"parts", report.parts},
+          {"placements", placements},
+          {"values", values},
+          {"written", written_values(challenge, submitted)}};
 }
 
-RecordedDesign recorded_design(const RecordJson& json) {
+RecordedDesign recorded_design(const RecordJson& json, const std::vector<challenge::Problem>& problems) {
   RecordedDesign design;
   json.at("parts").get_to(design.parts);
-  json.at("values").get_to(design.values);
+  // The tree has another value in place of each forbidden one. Version 0.5.0 recorded only the tree.
+  design.has_unchecked_values = std::ranges::any_of(problems, [](const auto& one) { return one.line > 0; });
+  (design.has_unchecked_values ? json.value("written", RecordJson::object()) : json.at("values")).get_to(design.values);
   for (const RecordJson& one : json.at("placements"))
     design.placements.push_back({one.at("part").get<std::string>(), one.at("spot").get<std::string>()});
   return design;
@@ -87,15 +120,7 @@ StageGrade restored_stage(const Stage& stage, const RecordJson& record) {
 }  // namespace
 
 challenge::Design anonymous_design(const challenge::Challenge& challenge, const Unpacked& unpacked) {
-  challenge::Design design =
-      challenge::design_of(challenge, design_text(unpacked.files.at(unpacked.programs.at(challenge::kDesignFile))));
-  const challenge::Names names = std::exchange(design.names, {});
-  design.tree = names.given(design.tree);
-  for (challenge::Placed& placed : design.placed) {
-    placed.spot = {names.given(placed.spot.group), names.given(placed.spot.target)};
-    for (std::string& path : placed.tunable) path = names.given_path(path);
-  }
-  return design;
+  return with_given_names(submitted_design(challenge, unpacked));
 }
 
 std::string record_text(const Exercise& exercise, const Grade& graded, const GradeRow& revision) {
@@ -132,18 +157,19 @@ bool restore_stages(const Exercise& exercise, const std::string& text, Grade& gr
   return false;
 }
 
-std::optional<GradeRecord> read_record(const std::string& text, const GradeRow& row) try {
-  const RecordJson json = parse_json(text);
+std::optional<GradeRecord> read_record(const std::filesystem::path& file, const GradeRow& row) try {
+  const RecordJson json = parse_json(output::file_content(file).value_or(""));
   if ((json.at("points").is_null() ? "" : dump_json(json.at("points"))) != cell_in(row, "points")) return std::nullopt;
   GradeRecord record{.feedback = json.value("feedback", ""),
-                     .attachment = {json.value("attachment_id", ""), json.value("attachment_name", "")}};
+                     .attachment = {json.value("attachment_id", ""), json.value("attachment_name", "")},
+                     .file = file};
   for (const RecordJson& stage : json.at("stages"))
     record.stages[stage.at("id").get<std::string>()] = {stage.value("reason", ""), stage.value("cause", ""),
                                                         stage.value("private", false), stage.value("run", "")};
   if (json.contains("problems"))
     for (const RecordJson& one : json.at("problems"))
       record.problems.push_back({one.value("line", 0), one.value("column", 0), one.value("text", "")});
-  if (json.contains("design")) record.design = recorded_design(json.at("design"));
+  if (json.contains("design")) record.design = recorded_design(json.at("design"), record.problems);
   if (json.contains("answers")) record.answers = answers_in(json.at("answers"));
   return record;
 } catch (const RecordJson::exception&) {
@@ -158,17 +184,18 @@ std::string run_id(const Grade& graded, const StageGrade& stage, const GradeRow&
   return short_digest(key);
 }
 
+std::string student_identity(const GradeRow& row) {
+  const std::string platform = cell_in(row, "platform"), id = cell_in(row, "student_id");
+  if (platform.empty()) return "/" + cell_in(row, "program");
+  return platform + " " + (id.empty() ? cell_in(row, "student") : id);
+}
+
 std::vector<RecordedRow> one_row_each(std::vector<RecordedRow> rows) {
-  const auto identity = [](const RecordedRow& one) {
-    const std::string platform = cell_in(one.row, "platform"), id = cell_in(one.row, "student_id");
-    if (platform.empty()) return "/" + cell_in(one.row, "program");
-    return platform + " " + (id.empty() ? cell_in(one.row, "student") : id);
-  };
   const auto has_points = [](const RecordedRow& one) { return !cell_in(one.row, "points").empty(); };
   std::vector<RecordedRow> kept;
   std::map<std::string, std::size_t> positions;
   for (RecordedRow& one : rows) {
-    const auto [entry, is_new] = positions.try_emplace(identity(one), kept.size());
+    const auto [entry, is_new] = positions.try_emplace(student_identity(one.row), kept.size());
     if (is_new)
       kept.push_back(std::move(one));
     else if (has_points(one) || !has_points(kept[entry->second]))

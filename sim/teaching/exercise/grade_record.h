@@ -25,8 +25,10 @@ struct Placement {
 struct RecordedDesign {
   std::vector<std::string> parts = {};  // as in DesignReport
   std::vector<Placement> placements = {};
-  std::map<std::string, std::string> values =
-      {};  // of each setting that is written out or may be chosen, by its path below `system`
+  // Of each setting that is written out or may be chosen, by its path below `system`.
+  std::map<std::string, std::string> values = {};
+  // The design has a forbidden change. `values` then has only the open settings, with whatever the student wrote.
+  bool has_unchecked_values = false;
 };
 
 // A record of an earlier release has only the reasons and the problems.
@@ -37,6 +39,7 @@ struct GradeRecord {
   std::optional<Answers> answers = {};
   std::string feedback = {};
   Attachment attachment = {};
+  std::filesystem::path file = {};  // that holds it
 };
 
 struct RecordedRow {
@@ -52,12 +55,14 @@ challenge::Design anonymous_design(const challenge::Challenge& challenge, const 
 std::string record_text(const Exercise& exercise, const Grade& graded, const GradeRow& revision);
 // Fills in the stages. False, without a change, if the text is damaged or the grade was not final.
 bool restore_stages(const Exercise& exercise, const std::string& text, Grade& graded);
-// Nothing if the text is damaged, or has another result than the row.
-std::optional<GradeRecord> read_record(const std::string& text, const GradeRow& row);
+// Nothing if the file is missing or damaged, or has another result than the row.
+std::optional<GradeRecord> read_record(const std::filesystem::path& file, const GradeRow& row);
 
 // Identifies the run of a stage's example, and reveals nothing about the student. Empty without an example.
 std::string run_id(const Grade& graded, const StageGrade& stage, const GradeRow& revision);
 
+// Equal for the rows of one student: the platform and its id, or else the path of the program.
+std::string student_identity(const GradeRow& row);
 // The last row with points of each student, or else the last row. The order is that of the students' first rows.
 std::vector<RecordedRow> one_row_each(std::vector<RecordedRow> rows);
 

@@ -17,8 +17,9 @@ namespace {
 
 using Cells = std::vector<std::string>;
 
-// Moodle compares the time of its own grade with "Last modified (grade)", where "-" counts as the earliest time. A
-// later date would also replace the grades that a teacher has adjusted, so the teacher decides in the upload form.
+// Moodle skips a row if its own record is newer than "Last modified (grade)". Feedback files create a record that has
+// the time of the submission, so "-" or a translated date would skip everyone who has feedback. With the date of the
+// grade, Moodle takes each new grade and keeps what a teacher has adjusted since.
 constexpr std::string_view kMoodleOverride =
     "unless you select \"Allow updating records that have been modified more recently in Moodle than in the "
     "spreadsheet\" in the upload form";
@@ -140,13 +141,14 @@ void fill_worksheet(const Worksheet& sheet, const std::vector<GradeRow>& rows, c
     is_scaled = is_scaled || points_max != sheet.grade_max;
     student[sheet.grade_column] =
         fmt::format("{:.2f}", number_in(cell_in(row, "points")) * sheet.grade_max / points_max);
+    for (const std::size_t at : sheet.date_columns) student[at] = cell_in(row, kDateColumn);
     filled.students.push_back(uploaded(student));
     if (sheet.comment_column) comment_cells.push_back(comment_for(row, comments, student[*sheet.comment_column]));
   }
   if (is_scaled) book.notes.push_back(fmt::format("points are scaled to the maximum grade of {}", sheet.grade_max));
   if (filled.students.empty()) return;
-  book.notes.push_back(fmt::format("Moodle skips each student who was graded there after the worksheet's download, {}",
-                                   kMoodleOverride));
+  book.notes.push_back(fmt::format(
+      "Moodle skips each grade that was changed there since this result and the worksheet, {}", kMoodleOverride));
   book.csv = filled.csv();
   if (sheet.comment_column)
     book.commented_csv = commented_csv(filled, sheet.headings[*sheet.comment_column], comment_cells);
@@ -170,12 +172,13 @@ Gradebook moodle_gradebook(const std::vector<GradeRow>& rows, const std::optiona
       continue;
     }
     sheet.students.push_back(
-        {"Participant " + row["student_id"], row["student"], row["points"], row["points_max"], "-"});
+        {"Participant " + row["student_id"], row["student"], row["points"], row["points_max"], row[kDateColumn]});
     comment_cells.push_back(comment_for(row, comments, ""));
   }
   if (sheet.students.empty()) return book;
   book.notes.emplace_back("for groups, another maximum grade or a Moodle that is not in English, add --worksheet");
-  book.notes.push_back(fmt::format("Moodle skips each student who already has a grade there, {}", kMoodleOverride));
+  book.notes.push_back(
+      fmt::format("Moodle skips each grade that was changed there since this result, {}", kMoodleOverride));
   book.csv = sheet.csv();
   book.commented_csv = commented_csv(sheet, "Feedback comments", comment_cells);
   return book;

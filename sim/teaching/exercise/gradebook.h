@@ -20,6 +20,9 @@ struct Gradebook {
 
 using Comments = std::map<std::string, std::string>;  // HTML, by the cell `program` of a row
 
+// Each row for Moodle needs this cell besides those of the table: the date of its grade, in ISO 8601.
+inline constexpr const char* kDateColumn = "date";
+
 Gradebook moodle_gradebook(const std::vector<GradeRow>& rows, const std::optional<Worksheet>& worksheet,
                            const Comments& comments);
 Gradebook canvas_gradebook(const std::vector<GradeRow>& rows, const std::string& title);

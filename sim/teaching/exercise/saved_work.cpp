@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "teaching/exercise/download.h"
 #include "text/ascii.h"
 #include "text/json.h"
 #include "text/quoted.h"
@@ -37,18 +36,24 @@ Answers::mapped_type chosen_texts(const nlohmann::ordered_json& chosen) {
   return chosen.is_null() ? std::nullopt : std::optional(chosen.get<std::vector<std::string>>());
 }
 
+// A check only helps to find the homework, so one of another form is passed over.
+void add_checked_stages(const nlohmann::ordered_json& entry, SavedWork& work) try {
+  const auto name = entry.at("name").get<std::string>();
+  for (const nlohmann::ordered_json& stage : entry.at("value").at("stages"))
+    work.checked_stages[name.substr(0, name.find('/'))].insert(stage.at("id").get<std::string>());
+} catch (const nlohmann::ordered_json::exception&) {
+  return;
+}
+
 // Throws a JSON exception if the entry has another form.
 void add_work_entry(const nlohmann::ordered_json& entry, SavedWork& work) {
-  const auto kind = entry.at("kind").get<std::string>(), name = entry.at("name").get<std::string>();
-  const nlohmann::ordered_json& value = entry.at("value");
-  if (kind == "answer") {
-    work.answers[name] = chosen_texts(value.at("chosen"));
-  } else if (kind == "homework") {
-    value.get_to(work.homework[name]);
-  } else if (kind == "check") {
-    for (const nlohmann::ordered_json& stage : value.at("stages"))
-      work.checked_stages[name].push_back(stage.at("id").get<std::string>());
-  }
+  const auto kind = entry.at("kind").get<std::string>();
+  if (kind == "answer")
+    work.answers[entry.at("name").get<std::string>()] = chosen_texts(entry.at("value").at("chosen"));
+  else if (kind == "homework")
+    entry.at("value").get_to(work.homework[entry.at("name").get<std::string>()]);
+  else if (kind == "check")
+    add_checked_stages(entry, work);
 }
 
 bool may_be_saved_work(const std::string& name) {
@@ -56,14 +61,18 @@ bool may_be_saved_work(const std::string& name) {
   return lower.ends_with(".json") || lower.ends_with(".json.txt");
 }
 
+bool is_package(const fs::path& path) {
+  std::error_code error;
+  return fs::is_directory(path, error) || is_archive(path);
+}
+
 FoundWork saved_work_of(const Submission& submission) try {
   FoundWork found;
   Names members;
   for (const auto& [member, name] : submission.members) members.insert(member);
-  std::error_code error;
   if (!submission.is_whole_source())
     find_saved_work(submission.source, members, found);
-  else if (fs::is_directory(submission.source, error) || is_archive(submission.source))
+  else if (is_package(submission.source))
     find_saved_work(submission.source, list_files(submission.source), found);
   else
     find_saved_work(fs::absolute(submission.source).parent_path(), {submission.source.filename()}, found);
@@ -113,6 +122,18 @@ const SavedWork* FoundWork::fullest() const {
   return found == files.end() ? nullptr : &*found;
 }
 
+// Stages may have been added or removed since the check.
+const Files* homework_with_stages(const SavedWork& work, const Names& stages) {
+  std::multimap<std::size_t, const Files*> by_difference;
+  for (const auto& [name, checked] : work.checked_stages)
+    if (work.homework.contains(name) &&
+        (std::ranges::includes(stages, checked) || std::ranges::includes(checked, stages)))
+      by_difference.emplace(std::max(stages.size(), checked.size()) - std::min(stages.size(), checked.size()),
+                            &work.homework.at(name));
+  const auto best = by_difference.begin();
+  return best != by_difference.end() && by_difference.count(best->first) == 1 ? best->second : nullptr;
+}
+
 void find_saved_work(const fs::path& package, Names members, FoundWork& found) try {
   std::erase_if(members, [](const std::string& name) { return !may_be_saved_work(name); });
   std::size_t size = 0;
@@ -138,8 +159,11 @@ ClassAnswers find_class_answers(const std::vector<std::string>& arguments) {
     if (found.files.empty() && found.problems.empty())
       all.notes.push_back(submission.name + " has no JSON file from \"Download all work\"");
     // Only a platform's download says which files belong to one student.
-    for (const SavedWork& work : found.files)
-      if (submission.platform.empty() || &work == found.fullest()) all.students.push_back(work.answers);
+    for (const SavedWork& work : found.files) {
+      if (!submission.platform.empty() && &work != found.fullest()) continue;
+      all.students.push_back({submission, work.answers});
+      if (is_package(submission.source)) all.students.back().origin.source /= work.file;
+    }
   }
   return all;
 }

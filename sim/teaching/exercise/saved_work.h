@@ -10,7 +10,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <tl/expected.hpp>
 
-#include "teaching/exercise/package.h"
+#include "teaching/exercise/download.h"
 
 namespace orrery::exercise {
 
@@ -25,10 +25,10 @@ struct SavedWork {
   Answers answers = {};
   // Both are by the name that an exercise or a challenge has in the course.
   std::map<std::string, Files> homework = {};
-  std::map<std::string, std::vector<std::string>> checked_stages = {};  // the ids in the latest Check
+  std::map<std::string, Names> checked_stages = {};  // their ids
 };
 
-// Entries of other kinds are skipped. The error is one line that begins with the name.
+// Only damaged homework or answers are an error. The error is one line that begins with the name.
 tl::expected<SavedWork, std::string> read_saved_work(const std::string& name, const std::string& bytes);
 
 struct FoundWork {
@@ -39,11 +39,20 @@ struct FoundWork {
   const SavedWork* fullest() const;
 };
 
+// The student's files for an exercise that the course may know by another name, as with an `id` or a frozen copy. They
+// are recognised by the stages at which the student has checked them. Null unless exactly one homework fits best.
+const Files* homework_with_stages(const SavedWork& work, const Names& stages);
+
 // Adds the saved work among these members of a folder or an archive. Other files are passed over.
 void find_saved_work(const std::filesystem::path& package, Names members, FoundWork& found);
 
+struct StudentAnswers {
+  Submission origin;  // unless it is from a download, its `source` is the path of the file, also inside an archive
+  Answers answers;
+};
+
 struct ClassAnswers {
-  std::vector<Answers> students;
+  std::vector<StudentAnswers> students;
   std::vector<std::string> notes;  // they name each argument or file that was not used
 };
 

@@ -204,15 +204,25 @@ class Unpacker {
     }
   }
 
-  // A frozen copy has another name than the exercise has in the course, but the same stages. Null unless one fits.
   const Files* homework_in(const SavedWork& work) const {
-    if (const auto named = work.homework.find(short_name(exercise_)); named != work.homework.end())
-      return &named->second;
-    std::vector<const Files*> alike;
-    for (const auto& [name, ids] : work.checked_stages)
-      if (work.homework.contains(name) && std::ranges::equal(ids, exercise_.stages, {}, {}, &Stage::id))
-        alike.push_back(&work.homework.at(name));
-    return alike.size() == 1 ? alike.front() : nullptr;
+    if (const auto named = work.homework.find(homework_name()); named != work.homework.end()) return &named->second;
+    if (!exercise_.name_in_course.empty()) return nullptr;
+    Names stages;
+    for (const Stage& stage : exercise_.stages) stages.insert(stage.id);
+    return homework_with_stages(work, stages);
+  }
+
+  std::string homework_name() const {
+    return exercise_.name_in_course.empty() ? short_name(exercise_) : exercise_.name_in_course;
+  }
+
+  std::string missing_homework(const SavedWork& work) const {
+    const std::string text = fmt::format("{} has no homework for {}", work.file, homework_name());
+    Names others;
+    for (const auto& [name, files] : work.homework) others.insert(name);
+    if (others.empty() || !exercise_.name_in_course.empty()) return text;
+    return fmt::format("{}, but for {}; if the course has another name for it, grade with --course and the course file",
+                       text, some_of(others));
   }
 
   // False, with a problem in `work_`, unless the student's downloads agree on the files.
@@ -225,7 +235,7 @@ class Unpacker {
     for (const SavedWork& other : work_.files)
       if (const Files* its = homework_in(other); its != nullptr && (homework == nullptr || *its != *homework))
         return refuse(fmt::format("{} and {} have different homework", work.file, other.file));
-    if (homework == nullptr) return refuse(fmt::format("{} has no homework for {}", work.file, short_name(exercise_)));
+    if (homework == nullptr) return refuse(missing_homework(work));
     for (const auto& [name, content] : *homework) {
       if (!name.ends_with(ending_) || is_named(name, python_library().filename())) continue;
       const fs::path path = fs::path(name).lexically_normal();

@@ -60,14 +60,18 @@ class WorksheetReader {
       const bool is_known = at == identifier || at == grade || at == maximum || at == named("fullname");
       if (is_feedback(at) && !is_known) continue;
       // Moodle needs "Last modified (grade)".
-      if (is_known || (is_in_order && at <= grade + 2) || headings_[at].is_bracketed || all_cells(at, is_date_cell))
-        sheet.upload_columns.push_back(at);
+      const bool may_be_date = !is_known && (headings_[at].is_bracketed || all_cells(at, is_date_cell));
+      if (may_be_date) sheet.date_columns.push_back(at);
+      if (is_known || may_be_date || (is_in_order && at <= grade + 2)) sheet.upload_columns.push_back(at);
       if (is_known || named("group").value_or(at) != at) continue;
       sheet.possible_group_columns.push_back(at);
       // The group precedes the grade, unless the marker is between them. The name and the status come earlier.
       if (named("group") || (is_in_order && at >= 2 && at < grade && at + 2 >= grade))
         sheet.likely_group_columns.push_back(at);
     }
+    if (const Positions dates = columns_that([&](std::size_t at) { return repeats_heading(at, grade); });
+        !dates.empty())
+      sheet.date_columns = dates;
     const Positions feedback = columns_that([&](std::size_t at) { return is_feedback(at); });
     sheet.comment_column = feedback.size() == 1 ? feedback.front() : named("feedbackcomments");
     return sheet;
@@ -80,6 +84,10 @@ class WorksheetReader {
   const std::string& first_cell(std::size_t at) const { return columns_[at].cells.front(); }
   bool is_feedback(std::size_t at) const { return std::ranges::count(headings_[at].words, "feedback") > 0; }
   bool all_cells(std::size_t at, const CellTest& fits) const { return std::ranges::all_of(columns_[at].cells, fits); }
+  // A translation of "Last modified (grade)" usually repeats the grade's heading.
+  bool repeats_heading(std::size_t at, std::size_t other) const {
+    return headings_[at].is_bracketed && ascii::lower(headings_[at].unit) == ascii::lower(headings_[other].text);
+  }
   [[noreturn]] void refuse(std::string text) const { throw WorksheetProblem{table_.header_line(), std::move(text)}; }
 
   std::size_t checked(std::size_t at, const CellTest& fits, std::string_view problem) const {
@@ -129,11 +137,9 @@ class WorksheetReader {
 
   std::size_t find_grade() const {
     if (const auto at = named("grade")) return *at;
-    // A translation of "Last modified (grade)" usually repeats the grade's heading.
     const auto is_repeated = [&](std::size_t at) {
-      return all_cells(at, is_grade_cell) && std::ranges::any_of(headings_, [&](const ColumnHeading& other) {
-               return other.is_bracketed && ascii::lower(other.unit) == ascii::lower(headings_[at].text);
-             });
+      return all_cells(at, is_grade_cell) &&
+             !columns_that([&](std::size_t date) { return repeats_heading(date, at); }).empty();
     };
     if (const Positions found = columns_that(is_repeated); found.size() == 1) return found.front();
     // In Moodle's order, the grade precedes the maximum, which is followed by words.
@@ -198,7 +204,9 @@ tl::expected<Worksheet, std::string> read_worksheet(const std::string& path) try
   std::iota(positions.begin(), positions.end(), 0);
   const auto columns = table->read(positions);
   if (!columns) return tl::unexpected(columns.error().text);
-  return WorksheetReader(*table, *columns).read();
+  Worksheet sheet = WorksheetReader(*table, *columns).read();
+  sheet.path = path;
+  return sheet;
 } catch (const WorksheetProblem& problem) {
   return tl::unexpected(
       fmt::format("{}:{}: {}; expected the grading worksheet as Moodle wrote it", path, problem.line, problem.text));

@@ -19,6 +19,8 @@ struct Worksheet {
   // The columns to upload. Moodle would also import the feedback, which must stay as it is there.
   std::vector<std::size_t> upload_columns = {};
   std::optional<std::size_t> comment_column = {};  // "Feedback comments"
+  std::vector<std::size_t> date_columns = {};      // "Last modified (grade)", or else each column that could be it
+  std::string path = {};
 
   std::string csv() const;
 };
