@@ -1,12 +1,10 @@
 """Nothing that the anonymous class report contains or links to has a student's text."""
-import base64
-import contextlib
 import json
 import re
 import unittest
-import zlib
 
 from design_test import CHALLENGE, START
+from nested_data import all_levels
 from report_page import ReportPage
 from saved_work_test import RELEASED_SITE, answering
 from small_exercise import ONE_STAGE, SCENARIO, ExerciseTest
@@ -46,14 +44,7 @@ PARTS = """parts:
 
 
 def markers_in(data):
-    found = {marker.decode() for marker in re.findall(rb"qzx[_-]\w+", data)}
-    for text in set(re.findall(rb"[\w+/-]{16,}", data)):
-        decoded = base64.b64decode(text.replace(b"-", b"+").replace(b"_", b"/") + b"A" * (-len(text) % 4))
-        found |= markers_in(decoded)
-        for header in (zlib.MAX_WBITS | 32, -zlib.MAX_WBITS):
-            with contextlib.suppress(zlib.error):
-                found |= markers_in(zlib.decompressobj(header).decompress(decoded))
-    return found
+    return {marker.decode() for part in all_levels(data) for marker in re.findall(rb"qzx[_-]\w+", part)}
 
 
 class Anonymous(ExerciseTest):
@@ -61,7 +52,7 @@ class Anonymous(ExerciseTest):
         """Of a page and all that it links to."""
         links = set(ReportPage(self.folder / "out" / name).links())
         self.assertTrue(links)
-        return set().union(*(markers_in(file.encode() + b" " + (self.folder / "out" / file).read_bytes())
+        return set().union(*(markers_in(file.encode()) | markers_in((self.folder / "out" / file).read_bytes())
                              for file in {name, *links}))
 
     def submit(self, number, files):
@@ -71,10 +62,6 @@ class Anonymous(ExerciseTest):
     def run_of(self, link):
         [run] = json.loads(re.search(r'id="data">(.*?)</script>', (self.folder / "out" / link).read_text())[1])["runs"]
         return run
-
-    def test_the_search_sees_through_encodings(self):
-        packed = base64.b64encode(zlib.compress(b'"' + base64.b64encode(b"some text, qzx_inner.") + b'"'))
-        self.assertEqual(markers_in(b'<a "' + packed + b'">'), {"qzx_inner"})
 
     def test_programs(self):
         self.write("task/exercise.yaml", ONE_STAGE)
