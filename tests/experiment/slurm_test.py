@@ -91,6 +91,20 @@ class Slurm(BatchTest):
         self.write("fake/limit", "0")
         self.assertIn("Invalid job array specification", self.submit(seeds="1..7", codes=(2,))[-1])
 
+    @suite.slow
+    def test_each_limit_on_submitted_jobs_gives_fewer_tasks(self):
+        self.write("fake/limit", "1")
+        refusals = {"AssocGrpSubmitJobsLimit": True, "QOSGrpSubmitJobsLimit": True, "MaxSubmitJobsPerAccount": True,
+                    "Job violates accounting/QOS policy (job submit limit, user's size and/or time limits)": True,
+                    "MaxJobCount limit reached": True, "Invalid partition name specified": False}
+        for number, (refusal, is_limit) in enumerate(refusals.items()):
+            self.write("fake/refusal", refusal)
+            for command in (["batch", "q.yaml", "--seeds=1..2"], ["fuzz", "q.yaml", "--runs=2", "--shrink-runs=0"]):
+                with self.subTest(refusal, command=command[0]):
+                    done = self.orrery(*command, "--launcher=slurm", "--jobs=2", f"--out={command[0]}{number}",
+                                       codes=(0, 1) if is_limit else (2,))
+                    self.assertEqual("trying 1" in done.stderr, is_limit)
+
     @suite.long
     def test_an_interrupt_cancels_the_job_and_keeps_finished_runs(self):
         self.assertIn("cancelled Slurm job 17", self.interrupt(signal.SIGINT))

@@ -115,9 +115,13 @@ std::string log_pattern(const std::filesystem::path& folder) {
 
 }  // namespace
 
+// From slurm_errno.c, job_state_reason.c and sbatch.c. Every limit of a user, an account or a group on submitted jobs
+// violates the accounting policy, and its name has "SubmitJob". The last three mean that MaxJobCount is reached.
 bool Submitted::is_too_large() const {
-  return error.find("Invalid job array specification") != std::string::npos ||
-         error.find("MaxSubmitJob") != std::string::npos;
+  constexpr std::string_view kRefusals[] = {
+      "Invalid job array specification", "violates accounting/QOS policy", "SubmitJob", "MaxJobCount", "job queue full",
+      "temporarily unable to accept job"};
+  return std::ranges::any_of(kRefusals, [&](std::string_view words) { return error.contains(words); });
 }
 
 Submitted submit_array(const ArrayRequest& request, const std::function<void(const std::string&)>& accepted) {
