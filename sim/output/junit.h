@@ -20,13 +20,14 @@ struct JunitCase {
 };
 
 struct JunitSuite {
-  std::string name;  // also the class name of its cases
+  std::string name;  // also gives the class name of its cases
   std::vector<JunitCase> cases = {};
 };
 
 // It belongs first in the report of a command that was interrupted, which must not pass.
 JunitSuite interruption_suite();
 
+// `name` is that of the command, such as "orrery run".
 // All texts are escaped here. A repeated name gets a number, as in "name (2)", because GitLab drops duplicates.
 std::string junit_xml(std::string_view name, const std::vector<JunitSuite>& suites);
 

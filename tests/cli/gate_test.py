@@ -93,7 +93,7 @@ class GateTest(ProgramTest):
                                 ("skipped", "*/skipped")):
                 self.assertEqual(int(group.attrib[count]), len(group.findall(path)))
             for case in group:
-                key = (case.attrib["classname"], case.attrib["name"])
+                key = (group.attrib["name"], case.attrib["name"])
                 self.assertNotIn(key, cases)
                 cases[key] = 0
                 for problem in case.findall("failure") + case.findall("error"):
@@ -164,6 +164,19 @@ class Reports(GateTest):
     def test_a_file_name_stays_text(self) -> None:
         self.gate(0, "run", self.write('<a&"b>\x1b.yaml', SERVICE))
         self.assertIn(('<a&"b>\\u001b.yaml', "the run completes"), self.report())
+
+    def test_the_classes_suit_gitlab_and_jenkins(self) -> None:
+        self.write("v1.2.yaml", SERVICE)
+        self.write("v1.2.yml", SERVICE)
+        keys: list[tuple[str, str]] = []
+        for command, *options in (["run", "v1.2.yml"], ["fuzz", "--runs=1"], ["batch", "--seeds=1..1"],
+                                  ["weak-points", "--set=run_for=0"]):
+            self.orrery(command, "v1.2.yaml", *options, f"--junit={command}.xml", codes=(0, 1, 2, 4))
+            cases = [(case.attrib["classname"], case.attrib["name"])
+                     for case in ElementTree.parse(self.folder / f"{command}.xml").iter("testcase")]
+            self.assertRegex(cases[0][0], rf"^orrery\.{command}\.v1_2[^.]*$")
+            keys += cases
+        self.assertEqual(len(keys), len(set(keys)))
 
     def test_a_report_replaces_no_input(self) -> None:
         self.write("times.txt", "1ms\n2ms\n")
