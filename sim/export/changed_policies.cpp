@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "export/exported_calls.h"
 #include "text/words.h"
 
@@ -72,7 +74,10 @@ void add_policy_exports(const ExportedCall& call, const ParameterValues& old, st
       const ParameterValues policies = with_old_policy(*call.policies, old, policy);
       ExportedCall reverted = call;
       reverted.policies = &policies;
-      if (setting_lines(format.text(reverted)) == setting_lines(file.text)) file.omitted.emplace_back(policy);
+      // A limit that the format lacks can change the file too, by switching off what it would limit.
+      if (file.text.contains(fmt::format("# - {} is omitted", policy)) ||
+          setting_lines(format.text(reverted)) == setting_lines(file.text))
+        file.omitted.emplace_back(policy);
     }
     if (file.omitted.size() < changed.size()) exports.push_back(std::move(file));
   }

@@ -6,6 +6,7 @@
 
 #include "core/time.h"
 #include "core/value_text.h"
+#include "export/call_limits.h"
 #include "export/call_settings.h"
 #include "export/settings_notes.h"
 #include "export/yaml_text.h"
@@ -36,8 +37,12 @@ std::string protobuf_duration(Duration duration) {
 
 // Envoy takes whole milliseconds out of every duration, and 0 of them for none where it bounds something.
 std::string envoy_duration(std::string_view setting, Duration duration, SettingsNotes& notes) {
-  if (is_unlimited(duration)) return "0s";  // which disables a timeout
   return protobuf_duration(notes.milliseconds(setting, duration, 1));
+}
+
+std::string envoy_timeout(std::string_view setting, Duration limit, SettingsNotes& notes) {
+  if (is_unlimited(limit)) return "0s";  // which disables a timeout
+  return protobuf_duration(notes.time_limit(setting, limit));
 }
 
 bool has_limits(const ExportedCall& call) { return call.kind == "ambassador"; }
@@ -91,7 +96,8 @@ Json thresholds(const ExportedCall& call, SettingsNotes& notes) {
     bound("max_retries", call.own->integer("limits.retries"));
   }
   if (policies.has("bulkhead")) {
-    const std::int64_t queue = policies.integer("bulkhead.max_pending");
+    // Envoy cannot limit a request's wait in the queue, so a bulkhead that does gets no queue.
+    const std::int64_t queue = policies.has("bulkhead.max_wait") ? 0 : policies.integer("bulkhead.max_pending");
     bound(queue > 0 ? "max_connections" : "max_requests", policies.integer("bulkhead.max_concurrent"));
     if (queue > 0) {
       bound("max_pending_requests", queue);
@@ -99,6 +105,10 @@ Json thresholds(const ExportedCall& call, SettingsNotes& notes) {
           "bulkhead becomes max_connections: it queues only with HTTP/1.1, and each host gets one connection "
           "even above the limit");
     }
+    // max_requests does not count the requests that wait for a connection, whereas the bulkhead does.
+    const std::int64_t without_connection =
+        policies.integer("bulkhead.max_concurrent") - threshold["max_connections"].get<std::int64_t>();
+    if (queue == 0 && without_connection > 0) bound("max_pending_requests", without_connection);
     if (has_limits(call)) notes.add("bulkhead and limits map to the same Envoy thresholds; the lower value is used");
   }
   if (policies.has("retry_budget")) {
@@ -106,11 +116,16 @@ Json thresholds(const ExportedCall& call, SettingsNotes& notes) {
     if (budget.name == "limit") {
       threshold["max_retries"] = budget.arguments->integer("max");
     } else if (budget.name == "share") {
+      threshold.erase("max_retries");  // Envoy ignores it beside a budget
       threshold["retry_budget"]["budget_percent"]["value"] = budget.arguments->number("of") * kPercent;
       threshold["retry_budget"]["min_retry_concurrency"] = budget.arguments->integer("at_least");
     } else {
-      threshold["max_retries"] = kUnlimited;
-      notes.add(fmt::format("retry_budget is omitted: Envoy has no '{}' budget", budget.name));
+      // A full bucket stops the retries after half of its tokens.
+      bound("max_retries", std::max<std::int64_t>(1, budget.arguments->integer("max") / 2));
+      notes.add(fmt::format(
+          "retry_budget is omitted: Envoy has no '{}' budget, so max_retries limits the concurrent retries; its own "
+          "budget is `retry_budget: share`",
+          budget.name));
     }
   }
   if (threshold["max_pending_requests"] < threshold["max_connections"] && threshold["max_connections"] != kUnlimited)
@@ -157,7 +172,7 @@ Json health_check(const ParameterValues& own, SettingsNotes& notes) {
   const Json errors{{"start", 500}, {"end", 600}};
   Json check{{"interval", interval},
              {"no_traffic_interval", interval},
-             {"timeout", envoy_duration("health_checks.timeout", own.duration("health_check.timeout"), notes)},
+             {"timeout", envoy_timeout("health_checks.timeout", own.duration("health_check.timeout"), notes)},
              {"unhealthy_threshold", own.integer("health_check.unhealthy")},
              {"healthy_threshold", own.integer("health_check.healthy")}};
   if (own.boolean("health_check.stagger")) check["initial_jitter"] = interval;
@@ -183,18 +198,14 @@ Json health_check(const ParameterValues& own, SettingsNotes& notes) {
 // The connection pool and TLS of a proxy. Other callers do not declare these settings, and so have none of them.
 void connections(const ParameterValues& own, Json& cluster, SettingsNotes& notes) {
   if (!own.has("connection_pool") && !own.has("tls")) return;
-  if (own.has("connection_pool.connect_timeout"))
-    cluster["connect_timeout"] =
-        envoy_duration("connect_timeout", own.duration("connection_pool.connect_timeout"), notes);
-  else
-    cluster["connect_timeout"] = "5s";
+  cluster["connect_timeout"] = "5s";
   constexpr std::string_view kFixed = "Envoy's connection pool has no such setting";
   constexpr MissingSetting kOfOtherPools[] = {
       {"connection_pool.max_idle", kFixed}, {"connection_pool.order", kFixed},
       {"connection_pool.sharing", kFixed},  {"connection_pool.purge_interval", kFixed},
       {"connection_pool.wait_for", kFixed}, {"connection_pool.extra_attempt", kFixed}};
   notes.add_missing(own, kOfOtherPools);
-  Json common{{"idle_timeout", envoy_duration("idle_timeout", own.duration("connection_pool.idle_timeout"), notes)}};
+  Json common{{"idle_timeout", envoy_timeout("idle_timeout", own.duration("connection_pool.idle_timeout"), notes)}};
   if (const std::int64_t most = own.integer("connection_pool.max_requests_per_connection"); most > 0)
     common["max_requests_per_connection"] = most;
   cluster["typed_extension_protocol_options"]["envoy.extensions.upstreams.http.v3.HttpProtocolOptions"] = {
@@ -236,6 +247,11 @@ Json cluster(const ExportedCall& call, SettingsNotes& notes) {
   Json cluster{{"name", call.target}, {"type", "STRICT_DNS"}};
   balance(policies, cluster, notes);
   cluster["circuit_breakers"]["thresholds"] = Json::array({thresholds(call, notes)});
+  if (const std::optional<std::int64_t> limit = ExportedLimits(call).calls_per_host) {
+    cluster["circuit_breakers"]["per_host_thresholds"] = Json::array({{{"max_connections", *limit}}});
+    notes.add(
+        "host_limit is replaced: its lowest value limits each host's connections, but Envoy does not skip a full host");
+  }
   if (policies.has("outlier_detection")) cluster["outlier_detection"] = outlier_detection(policies, notes);
   constexpr std::string_view kInstead = "Envoy has outlier detection instead";
   constexpr MissingSetting kOfNginx[] = {{"max_fails", kInstead}, {"fail_timeout", kInstead}};
@@ -245,8 +261,12 @@ Json cluster(const ExportedCall& call, SettingsNotes& notes) {
     cluster["outlier_detection"]["successful_active_health_check_uneject_host"] =
         call.own->boolean("health_check.ends_ejection");
   if (call.own != nullptr) connections(*call.own, cluster, notes);
-  if (policies.has("connect_timeout"))
-    cluster["connect_timeout"] = envoy_duration("connect_timeout", policies.duration("connect_timeout"), notes);
+  std::vector<Duration> connect_timeouts;
+  if (policies.has("connect_timeout")) connect_timeouts.push_back(policies.duration("connect_timeout"));
+  if (call.own != nullptr && call.own->has("connection_pool.connect_timeout"))
+    connect_timeouts.push_back(call.own->duration("connection_pool.connect_timeout"));
+  if (!connect_timeouts.empty())
+    cluster["connect_timeout"] = envoy_timeout("connect_timeout", std::ranges::min(connect_timeouts), notes);
   cluster["common_lb_config"]["healthy_panic_threshold"]["value"] = policies.number("panic_threshold") * kPercent;
   cluster["load_assignment"] = {{"cluster_name", call.target},
                                 {"endpoints", Json::array({{{"lb_endpoints", endpoints(call)}}})}};
@@ -298,10 +318,19 @@ Json retry_policy(const ParameterValues& policies, SettingsNotes& notes) {
   const DurationRange backoff = policies.duration_range("retry.backoff");
   if (policies.word("retry.jitter") != "full")
     notes.add(fmt::format("Envoy uses full jitter instead of '{}'", policies.word("retry.jitter")));
-  Json retry = retry_on(policies.word("retry.on"), notes);
+  // Envoy does not know whether a request is safe to repeat.
+  const bool is_unsafe = !policies.boolean("idempotent") && policies.word("retry.non_idempotent") != "always";
+  const bool retries_reads = is_unsafe && policies.boolean("idempotent_reads");
+  Json retry = retry_on(is_unsafe && !retries_reads ? "connect-failure" : policies.word("retry.on"), notes);
+  if (retries_reads)
+    for (const char* method : {"GET", "HEAD"})
+      retry["retriable_request_headers"].push_back({{"name", ":method"}, {"string_match", {{"exact", method}}}});
+  if (is_unsafe)
+    notes.add(fmt::format("the call is not idempotent, so only {} are retried",
+                          retries_reads ? "GET and HEAD" : "failed connections"));
   retry["num_retries"] = policies.integer("retry.max_attempts") - 1;
   if (!is_unlimited(policies.duration("timeout")))
-    retry["per_try_timeout"] = envoy_duration("per_try_timeout", policies.duration("timeout"), notes);
+    retry["per_try_timeout"] = envoy_timeout("per_try_timeout", policies.duration("timeout"), notes);
   retry["retry_back_off"] = {{"base_interval", envoy_duration("base_interval", backoff.low, notes)},
                              {"max_interval", envoy_duration("max_interval", backoff.high, notes)}};
   const std::string& previous = policies.word("retry.previous_hosts");
@@ -323,19 +352,22 @@ Json retry_policy(const ParameterValues& policies, SettingsNotes& notes) {
 // What bounds all attempts, and what bounds one: Envoy has the latter in its retry policy, which may allow no retry.
 void timeouts(const ParameterValues& policies, Json& route, SettingsNotes& notes) {
   const Duration timeout = policies.duration("timeout");
-  if (policies.has("deadline"))
-    route["timeout"] = envoy_duration("timeout", policies.duration("deadline"), notes);
-  else if (policies.has("retry"))
-    route["timeout"] = "0s";
-  else
-    route["timeout"] = envoy_duration("timeout", timeout, notes);
+  std::optional<Duration> total;
+  if (!policies.has("retry")) total = timeout;
+  if (policies.has("deadline")) total = policies.duration("deadline");
+  // Only the route's timeout can keep a retry from beginning later.
+  if (policies.has("retry.within")) {
+    const Duration within = policies.duration("retry.within");
+    total = std::min(total.value_or(within), within);
+    notes.add("retry.within is replaced: the route's timeout also ends an attempt");
+  }
+  route["timeout"] = total ? envoy_timeout("timeout", *total, notes) : "0s";
   // Otherwise the connection manager's stream_idle_timeout, 5 minutes by default, ends a request without a response.
   if (is_unlimited(timeout)) route["idle_timeout"] = "0s";
   if (policies.has("retry"))
     route["retry_policy"] = retry_policy(policies, notes);
   else if (policies.has("deadline") && timeout < policies.duration("deadline"))
-    route["retry_policy"] = {{"num_retries", 0},
-                             {"per_try_timeout", envoy_duration("per_try_timeout", timeout, notes)}};
+    route["retry_policy"] = {{"num_retries", 0}, {"per_try_timeout", envoy_timeout("per_try_timeout", timeout, notes)}};
 }
 
 // Envoy hedges where its retry policy would try again.
@@ -364,11 +396,33 @@ Json route(const ExportedCall& call, SettingsNotes& notes) {
   return {{"match", {{"prefix", "/"}}}, {"route", route}};
 }
 
+// Envoy refills its bucket at most every 50 ms.
+Json rate_limit_filter(const RateCap& rate, SettingsNotes& notes) {
+  constexpr double kFillSecondsMin = 0.05, kTokensMax = 1e9;
+  const double tokens = std::min(std::ceil(rate.per_second * kFillSecondsMin), kTokensMax);
+  const double seconds = std::max(tokens / rate.per_second, kFillSecondsMin);
+  const Json always{{"numerator", 100}, {"denominator", "HUNDRED"}};
+  notes.add("rate_limit is replaced: the local_ratelimit filter counts no retries and lets no call wait");
+  return {{"name", "envoy.filters.http.local_ratelimit"},
+          {"typed_config",
+           {{"@type", "type.googleapis.com/envoy.extensions.filters.http.local_ratelimit.v3.LocalRateLimit"},
+            {"stat_prefix", "rate_limit"},
+            {"token_bucket",
+             {{"max_tokens", rate.burst},
+              {"tokens_per_fill", std::llround(tokens)},
+              {"fill_interval", protobuf_duration(Duration::milliseconds(std::llround(std::ceil(seconds * 1000))))}}},
+            {"filter_enabled", {{"runtime_key", "rate_limit_enabled"}, {"default_value", always}}},
+            {"filter_enforced", {{"runtime_key", "rate_limit_enforced"}, {"default_value", always}}}}}};
+}
+
 Json listener(const ExportedCall& call, SettingsNotes& notes) {
   const Json router{
       {"name", "envoy.filters.http.router"},
       {"typed_config", {{"@type", "type.googleapis.com/envoy.extensions.filters.http.router.v3.Router"}}}};
-  const Json manager{
+  Json filters = Json::array();
+  if (const std::optional<RateCap> rate = ExportedLimits(call).rate) filters.push_back(rate_limit_filter(*rate, notes));
+  filters.push_back(router);
+  Json manager{
       {"@type",
        "type.googleapis.com/envoy.extensions.filters.network.http_connection_manager.v3.HttpConnectionManager"},
       {"stat_prefix", call.caller},
@@ -376,7 +430,10 @@ Json listener(const ExportedCall& call, SettingsNotes& notes) {
        {{"virtual_hosts", Json::array({{{"name", call.target},
                                         {"domains", Json::array({"*"})},
                                         {"routes", Json::array({route(call, notes)})}}})}}},
-      {"http_filters", Json::array({router})}};
+      {"http_filters", filters}};
+  if (call.own != nullptr && call.own->has("idle_timeout"))
+    manager["common_http_protocol_options"]["idle_timeout"] =
+        envoy_timeout("idle_timeout", call.own->duration("idle_timeout"), notes);
   const Json filter{{"name", "envoy.filters.network.http_connection_manager"}, {"typed_config", manager}};
   return {{"name", call.caller},
           {"address", {{"socket_address", {{"address", "127.0.0.1"}, {"port_value", kListenerPort}}}}},
@@ -393,24 +450,20 @@ constexpr MissingSetting kMissing[] = {
     {"retry.non_idempotent", kByFailure},
     {"idempotent_reads", kByFailure},
     {"retry.keeps_place", "Envoy counts every attempt"},
-    {"retry.within", "Envoy limits retries only by their number and the route's timeout"},
     {"backups", "give these endpoints a lower priority in Envoy"},
-    {"host_limit", "Envoy's per_host_thresholds do not make the load balancer skip a full host"},
     {"pool_size", "Envoy opens connections on demand"},
     {"prefer_zone", "give the endpoints of the other zones a lower priority, or use zone_aware_lb_config"},
     {"slow_start", "use Envoy's slow_start_config"},
     {"retry.reconnect_delay", "Envoy has one backoff for all failures"},
     {"breaker", "Envoy's circuit breakers are concurrency limits; use outlier detection to eject failing hosts"},
     {"adaptive_throttle", "use Envoy's admission_control filter"},
-    {"rate_limit", "use Envoy's local_ratelimit filter"},
-    {"bulkhead.max_wait", "Envoy has no separate timeout for pending requests"},
+    {"bulkhead.max_wait", "Envoy has no separate timeout for pending requests, so calls do not wait here"},
     {"order", "Envoy applies policies in a fixed order"},
 };
 constexpr MissingSetting kMissingAtListener[] = {
     {"tls.handshake_time", "it is a cost, not a setting"},
     {"processes", "Envoy is one process; --concurrency sets its threads"},
     {"shared_state", "Envoy is one process"},
-    {"idle_timeout", "set it in the common_http_protocol_options of the listener"},
     {"on_client_timeout", "Envoy always cancels the request"},
     {"status", "use Envoy's local_reply_config"},
     {"certificate", "the issuer of a certificate sets its lifetime"},

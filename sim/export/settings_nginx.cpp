@@ -2,11 +2,13 @@
 // letter (patterns/strangler_fig/splitter.h), where users are told apart by the same texts.
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "core/time.h"
+#include "export/call_limits.h"
 #include "export/call_settings.h"
 #include "export/settings_notes.h"
 #include "services/calls/policies.h"
@@ -18,9 +20,7 @@ namespace orrery {
 namespace {
 
 constexpr MissingSetting kOfFacades[] = {
-    {"shadow.sample", "nginx mirrors every request; use split_clients on $request_id to sample"},
     {"shadow.control", "nginx does not compare responses; use a separate tool"},
-    {"shadow.max_in_flight", "nginx does not limit concurrent mirror requests"},
     {"shadow.largest", "nginx buffers the whole request before mirroring it, up to client_max_body_size"},
     {"captures", "use a change data capture tool such as Debezium to synchronise the data"},
     {"fencing", "nginx has no routing epochs; a new configuration takes effect on reload"},
@@ -86,7 +86,7 @@ std::string worker_state(const ExportedCall& call, SettingsNotes& notes) {
     return text;
   }
   const std::int64_t requests = call.own->integer("connection_pool.max_requests_per_connection");
-  const Duration idle = notes.milliseconds("keepalive_timeout", call.own->duration("connection_pool.idle_timeout"), 1);
+  const Duration idle = notes.time_limit("keepalive_timeout", call.own->duration("connection_pool.idle_timeout"));
   return text + fmt::format("    keepalive {};\n    keepalive_timeout {}ms;\n    keepalive_requests {};\n",
                             call.own->integer("connection_pool.max_idle"), idle / Duration::milliseconds(1),
                             requests > 0 ? requests : 1'000'000'000);
@@ -142,23 +142,33 @@ std::vector<MissingSetting> unexported(const ParameterValues& values) {
                                       {"host_limit.requeue_every", "only NGINX Plus has a queue"},
                                       {"retry.keeps_place", "nginx counts every attempt"},
                                       {"slow_start", "only NGINX Plus has a slow start"}};
-  constexpr std::string_view kExported[] = {"timeout",   "connect_timeout", "retry",   "max_fails", "fail_timeout",
-                                            "like",      "balance",         "weights", "backups",   "host_limit",
-                                            "processes", "shared_state"};
+  constexpr std::string_view kExported[] = {"timeout",   "connect_timeout", "retry",    "max_fails",  "fail_timeout",
+                                            "like",      "balance",         "weights",  "backups",    "host_limit",
+                                            "processes", "shared_state",    "deadline", "rate_limit", "bulkhead"};
   for (const Parameter& row : values.declared())
     if (row.path.starts_with("idempotent"))
       missing.push_back({row.path, "nginx treats requests with the methods POST, LOCK and PATCH as not idempotent"});
     else if (row.path == "connection_pool" || row.path == "connection_pool.max_idle" ||
              row.path == "connection_pool.idle_timeout" || row.path == "connection_pool.max_requests_per_connection" ||
+             row.path == "limits.connections" || row.path == "limits.requests" ||
              (row.path == "pool_size" && values.has("pool_size") && values.integer("pool_size") == 0))
       continue;
     else if (std::ranges::count(kExported, row.path.substr(0, row.path.find('.'))) == 0 && row.path != "slow_start")
-      missing.push_back({row.path, "this file covers only timeouts, retries, balancing, splitting and mirroring"});
+      missing.push_back(
+          {row.path, "this file covers only timeouts, retries, limits, balancing, splitting and mirroring"});
   return missing;
 }
 
-std::string retrying(const ParameterValues& policies, SettingsNotes& notes) {
+std::string retrying(const ParameterValues& policies, const ExportedLimits& limits, SettingsNotes& notes) {
   if (!policies.has("retry") || policies.integer("retry.max_attempts") == 1) return {};
+  if (!limits.retry_cap.empty()) {
+    notes.add(fmt::format("retry is omitted: nginx has nothing like {}, so it would retry more", limits.retry_cap));
+    return {};
+  }
+  if (limits.retry_period && *limits.retry_period < Duration::milliseconds(1)) {
+    notes.add("retry is omitted: the deadline leaves no time for a second timeout");
+    return {};
+  }
   const RetryClasses classes(policies);
   std::string conditions;
   if (classes.on.has(Failure::connect_failure) || classes.on.has(Failure::reset)) conditions += " error";
@@ -187,28 +197,80 @@ std::string retrying(const ParameterValues& policies, SettingsNotes& notes) {
     notes.add("retry.previous_hosts is omitted: nginx tries each server at most once for a request");
   std::string text = fmt::format("      proxy_next_upstream{};\n      proxy_next_upstream_tries {};\n", conditions,
                                  policies.integer("retry.max_attempts"));
-  if (!policies.has("retry.within")) return text;
-  const Duration within = notes.milliseconds("proxy_next_upstream_timeout", policies.duration("retry.within"), 1);
+  if (!limits.retry_period) return text;
+  const Duration within = notes.time_limit("proxy_next_upstream_timeout", *limits.retry_period);
   return text + fmt::format("      proxy_next_upstream_timeout {}ms;\n", within / Duration::milliseconds(1));
 }
 
-Duration read_timeout(const ParameterValues& policies, SettingsNotes& notes) {
-  const Duration timeout = policies.duration("timeout");
-  if (!is_unlimited(timeout)) return notes.milliseconds("proxy_read_timeout", timeout, 1);
+Duration read_timeout(const ParameterValues& policies, Duration timeout, SettingsNotes& notes) {
+  if (policies.has("deadline")) notes.add("deadline is replaced: no attempt begins unless its timeout ends in time");
+  if (!is_unlimited(timeout)) return notes.time_limit("proxy_read_timeout", timeout);
   notes.add("timeout is 24 h instead of none: nginx cannot switch off proxy_read_timeout");
   if (!policies.has("connect_timeout")) notes.add("connecting usually fails within 75 s, despite proxy_connect_timeout");
   return Duration::seconds(86'400);
 }
 
-std::string proxying(const std::string& upstream, const ParameterValues& policies, SettingsNotes& notes) {
-  const Duration timeout = read_timeout(policies, notes);
+// The directives of a location that limit its requests. Their zones go into `declarations`.
+std::string admission(const ExportedCall& call, std::string& declarations, SettingsNotes& notes) {
+  constexpr std::int64_t kConnectionsMax = 65'535;
+  const ExportedLimits limits(call);
+  const std::string zone = variable(call.target);
+  std::string text;
+  if (limits.concurrent_calls) {
+    notes.add(fmt::format("{} is replaced: limit_conn lets no request wait",
+                          call.policies->has("bulkhead") ? "bulkhead" : "limits"));
+    declarations += fmt::format("  limit_conn_zone $server_port zone=calls_to_{}:64k;\n", zone);
+    text +=
+        fmt::format("      limit_conn calls_to_{} {};\n", zone, std::min(*limits.concurrent_calls, kConnectionsMax));
+  }
+  if (!limits.rate) return text;
+  constexpr double kRoundingError = 1e-9;
+  const std::int64_t per_minute = std::llround(std::floor(limits.rate->per_second * 60 + kRoundingError));
+  notes.add(
+      "rate_limit is replaced: limit_req counts no retries, lets no request wait, and allows at least one a minute");
+  declarations += fmt::format("  limit_req_zone $server_port zone=rate_of_{}:64k rate={}r/m;\n", zone,
+                              std::max<std::int64_t>(1, per_minute));
+  // nginx counts only the requests after the first as a burst.
+  const std::string burst = limits.rate->burst > 1 ? fmt::format(" burst={} nodelay", limits.rate->burst - 1) : "";
+  return text + fmt::format("      limit_req zone=rate_of_{}{};\n", zone, burst);
+}
+
+std::string proxying(const std::string& upstream, const ExportedCall& call, SettingsNotes& notes) {
+  const ParameterValues& policies = *call.policies;
+  const ExportedLimits limits(call);
+  const Duration timeout = read_timeout(policies, limits.attempt_time, notes);
   const Duration connect = policies.has("connect_timeout")
-                               ? notes.milliseconds("proxy_connect_timeout", policies.duration("connect_timeout"), 1)
+                               ? notes.time_limit("proxy_connect_timeout", policies.duration("connect_timeout"))
                                : timeout;
   return fmt::format(
       "      proxy_connect_timeout {3}ms;\n      proxy_read_timeout {0}ms;\n{2}      proxy_pass "
       "http://{1}$request_uri;\n",
-      timeout / Duration::milliseconds(1), upstream, retrying(policies, notes), connect / Duration::milliseconds(1));
+      timeout / Duration::milliseconds(1), upstream, retrying(policies, limits, notes),
+      connect / Duration::milliseconds(1));
+}
+
+// The directives of the location that sends the shadow's copies. Its servers begin at `port`.
+std::string mirroring(const ExportedCall& call, int port, Configuration& written, SettingsNotes& notes) {
+  const std::string name = variable(call.target);
+  std::string text;
+  if (is_changed_setting(*call.own, "shadow.sample")) {
+    constexpr double kHundredths = 100, kRoundingError = 1e-9;
+    const double percent =
+        std::floor(call.own->number("shadow.sample") * kPercent * kHundredths + kRoundingError) / kHundredths;
+    written.declarations += fmt::format("  split_clients $request_id $is_copied_to_{} {{\n{}    * 0;\n  }}\n", name,
+                                        percent > 0 ? fmt::format("    {}% 1;\n", percent) : "");
+    text = fmt::format("      if ($is_copied_to_{} = 0) {{ return 204; }}\n", name);
+  }
+  if (!is_changed_setting(*call.own, "shadow.max_in_flight")) return text + proxying(call.target, call, notes);
+  // limit_conn does not count a mirror's requests reliably, so the copies get an upstream with limits of its own.
+  const auto copies = static_cast<std::size_t>(call.own->integer("shadow.max_in_flight"));
+  const std::size_t servers = std::min(copies, call.endpoints.size());
+  written.declarations += fmt::format("  upstream copies_for_{} {{\n", name);
+  for (std::size_t position = 0; position < servers; ++position)
+    written.declarations += fmt::format("    server 127.0.0.1:{} max_fails=0 max_conns={};  # {}\n", port++,
+                                        copies / servers, call.endpoints[position]);
+  written.declarations += "  }\n";
+  return text + proxying("copies_for_" + name, call, notes);
 }
 
 }  // namespace
@@ -221,6 +283,7 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
   const bool is_split = old != first.target;
   if (first.own != nullptr && !is_facade) notes.add_missing(*first.own, unexported(*first.own));
   Configuration written;
+  std::string to_old;
   if (is_split) {
     notes.add_missing(*first.own, kOfFacades);
     notes.add(
@@ -232,6 +295,12 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
                     first.own->integer("users.together") > 1 ? "the user's group" : "the user"));
     if (first.steps.empty()) notes.add("no migration defines a first step, so 5% of users is assumed");
     written.add_upstream(old, first.old_endpoints, first.own->calls().front().policies, notes);
+    ExportedCall old_call = first;
+    old_call.target = old;
+    old_call.policies = &first.own->calls().front().policies;
+    notes.add_missing(*old_call.policies, unexported(*old_call.policies));
+    to_old = admission(old_call, written.declarations, notes);
+    to_old += proxying(old, old_call, notes);
   }
   notes.add("nginx limits the wait for each read, whereas the scenario limits the whole request");
   notes.add("replace 127.0.0.1 with the addresses of your servers");
@@ -242,14 +311,15 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
     notes.add_missing(*call.policies, unexported(*call.policies));
     const std::string& target = call.target;
     if (is_split) written.declarations += split(old, target, steps, *call.own);
+    const int first_port = written.port;
     written.add_upstream(target, call.endpoints, *call.policies, notes, worker_state(call, notes));
-    const std::string to_new = proxying(target, *call.policies, notes);
+    std::string to_new = admission(call, written.declarations, notes);
+    to_new += proxying(target, call, notes);
     if (!is_split) {
       written.locations += fmt::format("    location /{}/ {{\n{}    }}\n", target, to_new);
       continue;
     }
-    const ParameterValues& old_policies = call.own->calls().front().policies;
-    notes.add_missing(old_policies, unexported(old_policies));
+    const std::string to_shadow = mirroring(call, first_port, written, notes);
     // A timeout cannot be a variable, so each system has a location of its own.
     written.locations += fmt::format(
         "    location /{0}/ {{\n      rewrite ^ /send-{0}-to-$system_of_{1} last;\n    }}\n"
@@ -257,9 +327,8 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
         "      {3}mirror /copy-for-{0};  # enable only during the shadow stage\n{4}    }}\n"
         "    location = /send-{0}-to-{0} {{\n      internal;\n{5}    }}\n"
         "    location = /copy-for-{0} {{\n      internal;\n"
-        "      if ($request_method !~ ^(GET|HEAD)$) {{ return 204; }}  # mirrored requests must not write\n{5}    }}\n",
-        target, variable(target), old, steps.front() == kShadow ? "" : "# ", proxying(old, old_policies, notes),
-        to_new);
+        "      if ($request_method !~ ^(GET|HEAD)$) {{ return 204; }}  # mirrored requests must not write\n{6}    }}\n",
+        target, variable(target), old, steps.front() == kShadow ? "" : "# ", to_old, to_new, to_shadow);
   }
   if (reuses_connections(first))
     written.declarations += "  proxy_http_version 1.1;\n  proxy_set_header Connection \"\";\n";

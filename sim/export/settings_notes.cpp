@@ -7,27 +7,14 @@
 
 #include "core/time.h"
 #include "core/value_text.h"
+#include "export/call_limits.h"
 #include "text/safe_text.h"
 
 namespace orrery {
 
-namespace {
-
-bool is_set(const ParameterValues& values, std::string_view path) {
-  const Parameter* row = values.declared().find(path);
-  if (row == nullptr)
-    return std::ranges::any_of(values.declared(), [&](const Parameter& inner) {
-      return inner.path.starts_with(fmt::format("{}.", path)) && is_set(values, inner.path);
-    });
-  if (!values.has(path)) return false;
-  return row->type == ParameterType::section || values.text(path) != row->default_text;
-}
-
-}  // namespace
-
 void SettingsNotes::add_missing(const ParameterValues& values, std::span<const MissingSetting> missing) {
   for (const MissingSetting& one : missing)
-    if (is_set(values, one.path)) add(fmt::format("{} is omitted: {}", one.path, one.why));
+    if (is_changed_setting(values, one.path)) add(fmt::format("{} is omitted: {}", one.path, one.why));
 }
 
 Duration SettingsNotes::milliseconds(std::string_view setting, Duration duration, std::int64_t least) {
@@ -39,10 +26,18 @@ Duration SettingsNotes::milliseconds(std::string_view setting, Duration duration
   return held;
 }
 
+Duration SettingsNotes::time_limit(std::string_view setting, Duration limit, std::int64_t least) {
+  const Duration whole = Duration::milliseconds(limit / Duration::milliseconds(1));
+  if (whole == limit || whole < Duration::milliseconds(least)) return milliseconds(setting, limit, least);
+  add(fmt::format("{} is {} instead of {}: {} uses whole milliseconds", setting, exact_text(whole), exact_text(limit),
+                  system_));
+  return whole;
+}
+
 std::int64_t SettingsNotes::percent(std::string_view setting, double fraction) {
   constexpr double kLeastDifference = 1e-9;
   const double percent = fraction * kPercent;
-  const std::int64_t held = std::llround(percent);
+  const std::int64_t held = std::llround(std::floor(percent + kLeastDifference));
   if (std::abs(percent - static_cast<double>(held)) > kLeastDifference)
     add(fmt::format("{} is {} instead of {:.6g}%: {} uses whole percentages", setting, held, percent, system_));
   return held;
@@ -53,7 +48,8 @@ std::string SettingsNotes::above(const ExportedCall& call, const std::string& bo
       "# The call from " + call.caller + " to " + call.target + " in " + single_line(call.scenario) + ".\n";
   for (const std::string_view path : {"operation", "when", "topic", "consistency", "write_consistency", "execution",
                                       "socket_timeout"})
-    if (is_set(*call.policies, path)) text += fmt::format("# - {} is omitted: it is application logic\n", path);
+    if (is_changed_setting(*call.policies, path))
+      text += fmt::format("# - {} is omitted: it is application logic\n", path);
   for (const std::string& line : lines_) text += "# - " + single_line(line) + "\n";
   return text + body;
 }

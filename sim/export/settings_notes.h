@@ -32,6 +32,8 @@ class SettingsNotes {
   // The nearest that a system holds which counts in whole milliseconds, and no less than `least` of them. Where that is
   // another, a line says so of `setting`.
   Duration milliseconds(std::string_view setting, Duration duration, std::int64_t least = 0);
+  // The same for a limit, which is rounded down.
+  Duration time_limit(std::string_view setting, Duration limit, std::int64_t least = 1);
   // The same of a share in whole percent.
   std::int64_t percent(std::string_view setting, double fraction);
   // The comments, then `body`.

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/time.h"
+#include "export/call_limits.h"
 #include "export/call_settings.h"
 #include "export/resilience4j_waits.h"
 #include "export/settings_notes.h"
@@ -120,8 +121,32 @@ Json pauses(const ParameterValues& policies, SettingsNotes& notes) {
   return pauses;
 }
 
-Json retry(const ParameterValues& policies, SettingsNotes& notes) {
-  Json retry{{"maxAttempts", policies.integer("retry.max_attempts")}};
+// resilience4j limits retries only by their number, so that number has to keep the other limits too.
+std::int64_t attempts_within(const ParameterValues& policies, const ExportedLimits& limits, SettingsNotes& notes) {
+  const std::int64_t wanted = policies.integer("retry.max_attempts");
+  if (!limits.retry_cap.empty()) {
+    notes.add(fmt::format("maxAttempts is 1 instead of {}: resilience4j has nothing like {}, so it would retry more",
+                          wanted, limits.retry_cap));
+    return 1;
+  }
+  if (!limits.retry_period) return wanted;
+  const Resilience4jWaits waits = resilience4j_waits(policies);
+  const double cap = policies.duration_range("retry.backoff").high.seconds();
+  double pause = waits.middle.seconds() * (1 + waits.factor), elapsed = 0;
+  std::int64_t attempts = 1;
+  for (; attempts < wanted; ++attempts) {
+    elapsed += limits.attempt_time.seconds() + pause;
+    if (elapsed > limits.retry_period->seconds()) break;
+    if (waits.multiplier > 1) pause = std::min(pause * waits.multiplier, cap);
+  }
+  if (attempts < wanted)
+    notes.add(fmt::format("maxAttempts is {} instead of {}: more could exceed the deadline or retry.within", attempts,
+                          wanted));
+  return attempts;
+}
+
+Json retry(const ParameterValues& policies, const ExportedLimits& limits, SettingsNotes& notes) {
+  Json retry{{"maxAttempts", attempts_within(policies, limits, notes)}};
   retry.update(pauses(policies, notes));
   const RetryClasses classes(policies);
   if (!classes.on.has(Failure::overflow))
@@ -142,37 +167,39 @@ Json rate_limiter(const FormValue& limit, SettingsNotes& notes) {
     limiter["limitForPeriod"] = arguments.integer("limit");
     limiter["limitRefreshPeriod"] = spring_duration(arguments.duration("every"));
   } else {
-    const std::int64_t burst = arguments.integer("burst");
+    // The end of one period and the start of the next make one burst.
+    const std::int64_t burst = std::max<std::int64_t>(1, arguments.integer("burst") / 2);
     const double seconds = static_cast<double>(burst) / arguments.number("rate");
-    notes.add("resilience4j has no token bucket; this limiter allows one burst per refill period");
+    notes.add("resilience4j has no token bucket; this limiter allows half a burst in each period");
     limiter["limitForPeriod"] = burst;
-    limiter["limitRefreshPeriod"] = spring_duration(Duration::from_seconds(seconds));
+    limiter["limitRefreshPeriod"] =
+        spring_duration(Duration::nanoseconds(std::llround(std::ceil(seconds * 1e9 - 1e-3))));
   }
   limiter["timeoutDuration"] = spring_duration(arguments.duration("wait"));
   return limiter;
 }
 
-Json bulkhead(const ParameterValues& policies, SettingsNotes& notes) {
-  if (!policies.has("bulkhead.max_wait"))
-    notes.add("the scenario's bulkhead wait is unlimited; resilience4j requires a limit, so calls do not wait here");
-  Json bulkhead;
-  bulkhead["maxConcurrentCalls"] = policies.integer("bulkhead.max_concurrent");
-  bulkhead["maxWaitDuration"] =
-      policies.has("bulkhead.max_wait")
-          ? milliseconds("bulkhead.maxWaitDuration", policies.duration("bulkhead.max_wait"), 0, notes)
-          : spring_duration(Duration());
-  return bulkhead;
+// resilience4j limits the time for which calls wait, but not their number.
+Json bulkhead(const ParameterValues& policies, std::int64_t calls, SettingsNotes& notes) {
+  const bool waits = policies.has("bulkhead.max_wait") && !is_changed_setting(policies, "bulkhead.max_pending");
+  if (!waits)
+    notes.add(
+        "calls do not wait at the bulkhead: resilience4j requires a limit on the wait, and has none on their number");
+  const Duration wait =
+      waits ? notes.time_limit("bulkhead.maxWaitDuration", policies.duration("bulkhead.max_wait"), 0) : Duration();
+  return {{"maxConcurrentCalls", calls}, {"maxWaitDuration", spring_duration(wait)}};
 }
 
 constexpr std::string_view kNoHosts = "resilience4j does not track individual hosts";
 constexpr std::string_view kByException = "list retryable failures in retryExceptions";
 constexpr std::string_view kNoConnections = "resilience4j has no connection pool or limits shared across calls";
+constexpr std::string_view kAsBulkhead = "the bulkhead limits the concurrent calls instead";
 constexpr std::string_view kOfHttpStack = "configure it in your HTTP client or server";
 constexpr MissingSetting kMissingOfCall[] = {
     {"times", "the application decides how many calls a request makes"},
     {"cache", "the application must provide the cache"},
     {"fallback", "implement the fallback in the application with fallbackMethod"},
-    {"deadline", "resilience4j has no deadline across attempts"},
+    {"deadline", "the time limiter and the number of attempts keep a call within it"},
     {"propagate_deadline", "the application must pass a time limit on to the target"},
     {"idempotent", kByException},
     {"retry.non_idempotent", kByException},
@@ -190,7 +217,7 @@ constexpr MissingSetting kMissingOfCall[] = {
     {"backups", kNoHosts},
     {"pool_size", "set it in the connection pool, such as HikariCP's minimumIdle"},
     {"prefer_zone", kNoHosts},
-    {"host_limit", kNoHosts},
+    {"host_limit", "resilience4j does not track individual hosts, so its lowest value limits the bulkhead"},
     {"slow_start", kNoHosts},
     {"retry.keeps_place", kNoHosts},
     {"retry.within", "resilience4j limits retries only by their number"},
@@ -213,9 +240,9 @@ constexpr MissingSetting kMissingOfProxy[] = {
     {"peer_authentication", kOfHttpStack},
     {"authorization", kOfHttpStack},
     {"upstream_log", kOfHttpStack},
-    {"limits.connections", kNoConnections},
+    {"limits.connections", kAsBulkhead},
     {"limits.pending", kNoConnections},
-    {"limits.requests", kNoConnections},
+    {"limits.requests", kAsBulkhead},
     {"limits.retries", kNoConnections},
     {"health_check", kNoHosts},
 };
@@ -226,7 +253,8 @@ std::string resilience4j_settings(const ExportedCall& call) {
   const ParameterValues& policies = *call.policies;
   SettingsNotes notes("resilience4j");
   notes.add("resilience4j nests policies in this order: retry, breaker, rate limiter, time limiter, bulkhead");
-  const bool has_timeout = !is_unlimited(policies.duration("timeout"));
+  const ExportedLimits limits(call);
+  const bool has_timeout = !is_unlimited(limits.attempt_time);
   if (has_timeout)
     notes.add(
         "@TimeLimiter needs a method that returns a CompletionStage or a reactive type; for a blocking call, set "
@@ -238,12 +266,15 @@ std::string resilience4j_settings(const ExportedCall& call) {
     modules[module]["instances"][call.target] = std::move(settings);
   };
   if (policies.has("breaker")) add("circuitbreaker", circuit_breaker(policies, notes));
-  if (policies.has("retry")) add("retry", retry(policies, notes));
+  if (policies.has("retry")) add("retry", retry(policies, limits, notes));
   if (policies.has("rate_limit")) add("ratelimiter", rate_limiter(policies.form("rate_limit"), notes));
-  if (policies.has("bulkhead")) add("bulkhead", bulkhead(policies, notes));
+  std::vector<std::int64_t> calls;
+  for (const std::optional<std::int64_t>& limit : {limits.concurrent_calls, limits.calls_per_host})
+    if (limit) calls.push_back(*limit);
+  if (!calls.empty()) add("bulkhead", bulkhead(policies, std::ranges::min(calls), notes));
   if (has_timeout)
     add("timelimiter",
-        {{"timeoutDuration", milliseconds("timelimiter.timeoutDuration", policies.duration("timeout"), 1, notes)},
+        {{"timeoutDuration", spring_duration(notes.time_limit("timelimiter.timeoutDuration", limits.attempt_time))},
          {"cancelRunningFuture", true}});
   notes.add_missing(policies, kMissingOfCall);
   if (call.own != nullptr) notes.add_missing(*call.own, kMissingOfProxy);

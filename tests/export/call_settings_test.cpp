@@ -281,11 +281,11 @@ TEST_CASE("Envoy's endpoints have the weights of the call, the last for all that
   CHECK(endpoints[2]["load_balancing_weight"].as<int>() == 1);
 }
 
-TEST_CASE("what Envoy uses whole milliseconds or percent is the nearest, and a comment says so") {
+TEST_CASE("Envoy gets whole milliseconds and percentages, and a comment says so") {
   const std::string text = settings(envoy_settings, {{"timeout", "300us"}, {"outlier_detection.max_ejected", "12.5%"}});
   CHECK_THAT(text, Catch::Contains("timeout: 0.001s"));
   CHECK_THAT(text, Catch::Contains("# - timeout is 1 ms instead of 300 us: Envoy uses whole milliseconds"));
-  CHECK_THAT(text, Catch::Contains("# - max_ejection_percent is 13 instead of 12.5%"));
+  CHECK_THAT(text, Catch::Contains("# - max_ejection_percent is 12 instead of 12.5%"));
 }
 
 TEST_CASE("without retries an attempt's timeout is Envoy's route timeout") {

@@ -126,6 +126,13 @@ class Nginx(ProgramTest):
         self.assertEqual([self.system_of(user) for user in range(4)], ["new"] * 4)
         self.assertIn("max_fails=1 fail_timeout=3600s;", (self.folder / "nginx.conf").read_text())
 
+    def test_nginx_keeps_the_limits(self):
+        limits = {"facade.shadow.sample": "10%", "facade.shadow.max_in_flight": "4",
+                  "facade.calls.old-shop.bulkhead.max_concurrent": "5",
+                  "facade.calls.old-shop.rate_limit": "token-bucket rate=0.02/s burst=3"}
+        self.start("shadow", "1h", SCENARIO, *(f"--set=system.{path}={value}" for path, value in limits.items()))
+        self.assertEqual([self.send(user).getresponse().status for user in range(5)], [200, 200, 200, 503, 503])
+
     def test_each_system_has_its_own_timeout(self):
         moved = self.moved_users("50%")
         self.start("50%", timeout="50ms")

@@ -105,7 +105,8 @@ struct Table {
 
 bool is_said_to_be_left_out(const std::string& text, std::string_view path) {
   for (std::string_view part = path;; part = part.substr(0, part.rfind('.'))) {
-    if (text.find(fmt::format("# - {} is omitted: ", part)) != std::string::npos) return true;
+    for (const char* fate : {"omitted", "replaced"})
+      if (text.find(fmt::format("# - {} is {}: ", part, fate)) != std::string::npos) return true;
     if (part.find('.') == std::string_view::npos) return false;
   }
 }

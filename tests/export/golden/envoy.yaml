@@ -57,7 +57,6 @@ static_resources:
             max_connections: 100
             max_pending_requests: 1024
             max_requests: 1000000000
-            max_retries: 1000000000
             retry_budget:
               budget_percent:
                 value: 20.0
