@@ -10,15 +10,33 @@
 #include "import/reading/read_traces.h"
 #include "import/trace_files.h"
 #include "input/input_report.h"
+#include "run/name_list.h"
+#include "text/safe_text.h"
 
 namespace orrery::tracing {
 
 namespace {
 
+using cleaning::Pseudonyms;
+
 // The share of the progress bar at which each stage begins.
 constexpr double kCleaningShare = 0.5, kLimitsShare = 0.6, kDraftingShare = 0.7, kRunningShare = 0.8;
 
-tl::expected<Recording, std::string> read_recording(const TraceFiles& found, const OnImportProgress& on_progress) {
+// The names of a period's files, or that of their folder if they are many.
+std::string source_of(const RecordedPeriod& period, Pseudonyms& pseudonyms) {
+  constexpr std::size_t kNamedFilesMax = 3;
+  std::vector<std::string> names;
+  for (const std::string& file : period.files) {
+    const std::filesystem::path path(file), folder = path.parent_path().filename();
+    const bool names_folder = period.files.size() > kNamedFilesMax && !folder.empty();
+    std::string name = pseudonyms.of(single_line((names_folder ? folder : path.filename()).string()));
+    if (names.empty() || names.back() != name) names.push_back(std::move(name));
+  }
+  return name_list(names);
+}
+
+tl::expected<Recording, std::string> read_recording(const TraceFiles& found, Pseudonyms& pseudonyms,
+                                                    const OnImportProgress& on_progress) {
   std::vector<TraceFile> files;
   files.reserve(found.paths.size());
   for (const std::string& path : found.paths) files.push_back({path});
@@ -31,26 +49,39 @@ tl::expected<Recording, std::string> read_recording(const TraceFiles& found, con
   auto spans = read_traces(files, options);
   if (!spans) return tl::unexpected(spans.error());
   on_progress({"Joining the spans into traces", kCleaningShare});
-  return clean(*std::move(spans));
+  auto recording = clean(*std::move(spans), pseudonyms);
+  // The report names the files only to tell periods apart.
+  if (recording && recording->periods.size() > 1)
+    for (RecordedPeriod& period : recording->periods) period.source = source_of(period, pseudonyms);
+  return recording;
 }
 
-std::string draft_file_name(const std::string& trace_file) {
+std::string draft_file_name(const std::string& trace_file, Pseudonyms pseudonyms) {
   const std::string name = std::filesystem::path(trace_file).filename().string();
   const std::string stem = name.substr(0, name.find('.'));
-  return (stem.empty() || stem.starts_with('-') ? "draft" : stem) + ".yaml";
+  return (stem.empty() || stem.starts_with('-') || pseudonyms.of(stem) != stem ? "draft" : stem) + ".yaml";
 }
 
-ImportReport report_without_run(const TraceFiles& files, const Recording& recording, const Draft& draft) {
+ImportReport report_without_run(const TraceFiles& files, const Recording& recording, const Draft& draft,
+                                Pseudonyms& pseudonyms) {
   ImportReport report;
   report.scenario = draft_yaml(draft);
-  report.file_name = draft_file_name(files.paths.front());
+  report.file_name = draft_file_name(files.paths.front(), pseudonyms);
   report.spans = recording.spans;
   report.traces = recording.traces;
   report.has_incident = std::ranges::any_of(recording.periods.front().traces, &RecordedTrace::is_disturbed);
   report.other_loads = other_loads(recording, draft);
   report.operations = recorded_operations(recording, draft);
-  for (const auto* tallies : {&files.tallies, &recording.tallies, &draft.tallies})
+  if (std::vector<std::string> skipped = files.skipped; !skipped.empty()) {
+    for (std::string& name : skipped) name = pseudonyms.of(name);
+    report.tallies.push_back({"other_files", "what is not a trace file: " + name_list(skipped), std::ssize(skipped)});
+  }
+  for (const auto* tallies : {&recording.tallies, &draft.tallies})
     report.tallies.insert(report.tallies.end(), tallies->begin(), tallies->end());
+  if (const std::int64_t count = pseudonyms.count(); count > 0)
+    report.tallies.push_back({"hidden_words",
+                              counted_noun(count, "unknown word") + " hidden by placeholders such as {name1}", count,
+                              false});
   report.summary = recording_summary(recording, draft);
   return report;
 }
@@ -76,17 +107,18 @@ void simulate_loads(const Recording& recording, const Draft& draft, ImportReport
 
 }  // namespace
 
-tl::expected<ImportReport, std::string> import_traces(const std::vector<std::string>& names,
+tl::expected<ImportReport, std::string> import_traces(const std::vector<std::string>& names, UnknownWords unknown_words,
                                                       const OnImportProgress& on_progress) {
   const auto files = find_trace_files(names);
   if (!files) return tl::unexpected(files.error());
-  auto recording = read_recording(*files, on_progress);
+  Pseudonyms pseudonyms(unknown_words);
+  auto recording = read_recording(*files, pseudonyms, on_progress);
   if (!recording) return tl::unexpected(recording.error());
   on_progress({"Looking for limits, retries and timeouts", kLimitsShare});
   const Limits limits = infer_limits(*recording);
   on_progress({"Drafting the scenario", kDraftingShare});
   const Draft draft = make_draft(*recording, limits);
-  ImportReport report = report_without_run(*files, *recording, draft);
+  ImportReport report = report_without_run(*files, *recording, draft, pseudonyms);
 
   for (RecordedPeriod& period : recording->periods)
     for (RecordedTrace& trace : period.traces) trace.root.children = {};  // the runs can reuse their memory

@@ -8,6 +8,7 @@
 #include <tl/expected.hpp>
 
 #include "import/fit/report.h"
+#include "import/unknown_words.h"
 
 namespace orrery::tracing {
 
@@ -20,7 +21,7 @@ using OnImportProgress = std::function<void(const ImportProgress&)>;
 
 // `names` are as for find_trace_files(). The draft runs through launch(), so `on_progress` is also called in a child
 // process. An error is a whole message about the input.
-tl::expected<ImportReport, std::string> import_traces(const std::vector<std::string>& names,
+tl::expected<ImportReport, std::string> import_traces(const std::vector<std::string>& names, UnknownWords unknown_words,
                                                       const OnImportProgress& on_progress);
 
 }  // namespace orrery::tracing

@@ -49,6 +49,7 @@ struct RecordedTrace {
 struct RecordedPeriod {
   Interval time;  // from the start of the first trace to the start of the last
   std::vector<std::string> files;
+  std::string source;                 // what the report calls these files; the import sets it
   std::vector<RecordedTrace> traces;  // in the order of their starts
 
   // The time over which its rates are taken. Fewer traces are probably chosen examples, and show no rate.

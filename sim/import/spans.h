@@ -42,7 +42,6 @@ struct Span {
   TextId method = 0;           // of HTTP
   TextId url_name = 0;         // replaces a name that turns out to be only that of the service
   TextId peer = 0;             // the service, database or topic that the span names
-  TextId code = 0;             // its RPC method and its peer service, whose words come from the program
   std::uint32_t address = 0;   // a hash of the host and port to which the request went; 0: unknown
   std::uint32_t instance = 0;  // a hash that distinguishes the processes of a service; 0: unknown
   std::uint32_t file = 0;      // a position in the `files` of its SpanSet

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "commands/common/file_kind.h"
-#include "run/name_list.h"
 #include "text/safe_text.h"
 #include "text/text_encoding.h"
 
@@ -34,7 +33,6 @@ bool is_rotated_json(const std::filesystem::path& path) {
 
 tl::expected<TraceFiles, std::string> find_trace_files(const std::vector<std::string>& names) {
   TraceFiles files;
-  std::vector<std::string> skipped;
   for (const std::string& name : names) {
     if (std::error_code ignored; !std::filesystem::is_directory(name, ignored)) {
       files.paths.push_back(name == "-" ? "/dev/stdin" : cli::trace_file_path(name));
@@ -47,15 +45,13 @@ tl::expected<TraceFiles, std::string> find_trace_files(const std::vector<std::st
       if (cli::is_trace_file(path) || is_rotated_json(path))
         files.paths.push_back(path);
       else
-        skipped.push_back(single_line(std::filesystem::path(path).filename().string()));
+        files.skipped.push_back(single_line(std::filesystem::path(path).filename().string()));
     }
     if (files.paths.size() == before)
       return tl::unexpected(
           fmt::format("the folder {} has no OTLP, Jaeger or Zipkin traces in JSON; subfolders are not read", name));
   }
   if (files.paths.empty()) return tl::unexpected<std::string>("no trace file was given");
-  if (!skipped.empty())
-    files.tallies.push_back({"other_files", "what is not a trace file: " + name_list(skipped), std::ssize(skipped)});
   return files;
 }
 

@@ -6,13 +6,11 @@
 
 #include <tl/expected.hpp>
 
-#include "import/spans.h"
-
 namespace orrery::tracing {
 
 struct TraceFiles {
-  std::vector<std::string> paths;  // at least one
-  std::vector<Tally> tallies;      // of the folders' other entries
+  std::vector<std::string> paths;    // at least one
+  std::vector<std::string> skipped;  // the names of the folders' other entries
 };
 
 // A name is a file, a folder, `-` for standard input, or a shipped recording such as `traces/hotrod`. A folder gives

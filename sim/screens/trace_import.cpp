@@ -72,6 +72,20 @@ Parts TraceImport::report_parts() const {
   return parts;
 }
 
+Part TraceImport::names_choice() {
+  const Part change = button("names", keeps_names_ ? "Hide unknown words" : "Keep unknown words", "", [this] {
+    keeps_names_ = !keeps_names_;
+    if (!has_report()) return;
+    // The draft of the other choice must not be opened meanwhile.
+    report_ = Json();
+    wish_ = Wish::import_again;
+  });
+  return group(Part::Type::line,
+               {keeps_names_ ? text("Unknown words in names are kept. They can be private.", Shade::warning)
+                             : text("Unknown words in names become {name1}, {name2} and so on.", Shade::quiet),
+                disabled(change, is_running_ ? "An import is running." : "")});
+}
+
 Parts TraceImport::buttons() {
   const auto wishing = [this](const char* id, const char* label, Wish wish, bool is_next) {
     Part made = button(id, label, "", [this, wish] { wish_ = wish; });
@@ -98,7 +112,8 @@ View TraceImport::view() {
   line.insert(line.begin(), text(status, Shade::quiet));
   return {.body = {group(Part::Type::column, has_report() ? report_parts() : introduction(), "",
                          has_report() ? "report" : "introduction")},
-          .foot = {{.type = Part::Type::progress,
+          .foot = {names_choice(),
+                   {.type = Part::Type::progress,
                     .text = "Progress of the import",
                     .id = "progress",
                     .share = !is_running_        ? -1

@@ -13,7 +13,7 @@ namespace orrery::screens {
 class TraceImport {
  public:
   // What the front end is to do after a click. Closing the screen cancels an import.
-  enum class Wish : std::uint8_t { try_example, choose_files, close, open_draft };
+  enum class Wish : std::uint8_t { try_example, choose_files, import_again, close, open_draft };
 
   // `has_example`: whether the front end has the shipped traces.
   explicit TraceImport(bool has_example) : has_example_(has_example) {}
@@ -28,6 +28,8 @@ class TraceImport {
   std::optional<Wish> act(std::string_view id);
 
   bool is_running() const { return is_running_; }
+  // Whether the next import is to keep the unknown words.
+  bool keeps_names() const { return keeps_names_; }
   bool has_report() const { return !report_.is_null(); }
   const std::string& error() const { return error_; }
   // The draft's text, and the name that is suggested for its file.
@@ -38,10 +40,11 @@ class TraceImport {
  private:
   Parts introduction() const;
   Parts report_parts() const;
+  Part names_choice();
   Parts buttons();
 
   bool has_example_;
-  bool is_running_ = false;
+  bool is_running_ = false, keeps_names_ = false;
   Json progress_, report_;
   std::string error_;
   std::optional<Wish> wish_;

@@ -12,7 +12,8 @@ Json on_import_traces(const Json& request) {
   const auto on_progress = [](const tracing::ImportProgress& now) {
     report_progress({{"text", now.text}, {"share", now.share}});
   };
-  return import_json(required(tracing::import_traces(request.at("paths"), on_progress)));
+  const auto words = request.value("keepsNames", false) ? tracing::UnknownWords::kept : tracing::UnknownWords::hidden;
+  return import_json(required(tracing::import_traces(request.at("paths"), words, on_progress)));
 }
 
 // The presenter's state is in this instance. Another one runs each import.
@@ -26,9 +27,11 @@ Json on_import_screen(const Json& request) {
   if (request.contains("cancel")) screen.on_cancel();
   const std::optional<Wish> wish = screen.act(request.value("act", ""));
   Json answer{{"view", screens::to_json(screen.view())},
-              {"wish", wish == Wish::choose_files ? "chooseFiles"
-                       : wish == Wish::close      ? "close"
-                                                  : ""}};
+              {"keepsNames", screen.keeps_names()},
+              {"wish", wish == Wish::choose_files   ? "chooseFiles"
+                       : wish == Wish::import_again ? "importAgain"
+                       : wish == Wish::close        ? "close"
+                                                    : ""}};
   if (wish == Wish::open_draft) answer["draft"] = {{"name", screen.file_name()}, {"text", screen.scenario()}};
   return answer;
 }

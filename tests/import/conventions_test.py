@@ -118,7 +118,8 @@ class Identity(Case):
         host = "server.address"
         self.assertEqual(databases({host: "orders-db"}, {host: "users-db"}),
                          ["mysql shop at orders-db", "mysql shop at users-db"])
-        for pair in ([{host: "zqx"}, {host: "192.0.2.1"}], [{host: "db", "server.port": port} for port in (1, 2)]):
+        for pair in ([{host: "192.0.2.2"}, {host: "192.0.2.1"}],
+                     [{host: "db", "server.port": port} for port in (1, 2)]):
             self.assertEqual(databases(*pair), ["mysql shop (1)", "mysql shop (2)"])
         for same in ([{host: "db"}, {host: "db", "server.port": 3306}],
                      [{"network.peer.address": f"192.0.2.{i}"} for i in (1, 2)],
@@ -126,14 +127,15 @@ class Identity(Case):
             self.assertEqual(set(databases(*same)), {"mysql shop"})
 
     def test_hosts_that_get_one_placeholder_are_counted(self):
-        found = read([WEB, *(client(i, "GET", {"server.address": host}) for i, host in ((2, "zqx"), (3, "xqz")))])
-        self.assertEqual((found.counted["web", "{id}", "GET"], found.counts["merged_addresses"]), (2, 2))
+        hosts = [f"zq{first}{second}" for first in "abcdefgh" for second in "xyzw"]
+        found = read([WEB, *(client(i, "GET", {"server.address": host}) for i, host in enumerate(hosts, 2))])
+        self.assertEqual((found.counted["web", "{id}", "GET"], found.counts["merged_addresses"]), (32, 32))
 
     def test_databases_whose_hosts_get_one_placeholder_stay_apart(self):
         found = read([WEB, *(client(i, "SELECT", {"db.system.name": "mysql", "server.address": host})
-                             for i, host in ((2, "zqx"), (3, "xqz")))])
+                             for i, host in ((2, "db-10001"), (3, "db-10002")))])
         self.assertEqual(([call.service for call in found.calls[1:]], found.counts["merged_addresses"]),
-                         (["{id} (1)", "{id} (2)"], 0))
+                         (["db-{id} (1)", "db-{id} (2)"], 0))
 
     def test_a_grpc_target_names_its_server(self):
         for target in ("zk://zookeeper:2181/stock", "dns:///stock:50051", "dns://192.0.2.1/stock:80", "dns:stock:80",

@@ -173,10 +173,10 @@ class Names(unittest.TestCase):
         return {call.operation for call in found.calls}
 
     def test_words_that_are_ids(self) -> None:
-        self.assertEqual(self.operations([f"/blogs/{word}/feed" for word in WORDS[:15] * 5]), {"/blogs/{id}/feed"})
-        self.assertEqual(self.operations([f"/{word}" for word in WORDS[:30]] + ["/cart"] * 9), {"/{id}", "/cart"})
+        unknown = ["zq" + word for word in WORDS[:31]]
+        self.assertEqual(self.operations([f"/blogs/{word}/feed" for word in unknown * 5]), {"/blogs/{id}/feed"})
+        self.assertEqual(self.operations([f"/{word}" for word in unknown] + ["/cart"] * 9), {"/{id}", "/cart"})
         self.assertEqual(self.operations(["/users/ann", "/users/login"] * 9), {"/users/{id}", "/users/login"})
-        self.assertEqual(self.operations(["/invite/ann"]), {"/invite/{id}"})
         self.assertEqual(set(read(*([changed(WEB, name="greet " + word)] for word in WORDS)).outline),
                          {"web: greet {id}"})
 

@@ -7,11 +7,14 @@ import random
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable
+from pathlib import Path
 from typing import Any, NamedTuple
 
 import suite
 from harness import ProgramTest
 from span_files import Recording, Span, jaeger, otlp, zipkin
+
+os.environ["HIDE_WORDS"] = "1"
 
 GIVEN_NAMES = "ann bill bob carter chen grace josé mark max mohammed olga parker rose will yuki 美咲".split()
 INVENTED = ["".join(letters) for letters in itertools.product("bdgkz", "aeiou", ["lv", "mr", "nz", "sk"], "aiou")]
@@ -56,6 +59,10 @@ def names_of(traces: Iterable[list[Span]]) -> set[str]:
     return {f"{call.service}: {call.operation}" for call in Recording(otlp(series(traces))).calls} - {"web: home"}
 
 
+def numbered(form: str, count: int) -> list[str]:
+    return [form.replace("{}", f"{{name{number}}}") for number in range(1, count + 1)]
+
+
 def random_place(draw: random.Random, words: list[str]) -> Place:
     kind = draw.choice(["path", "path", "route", "span", "url", "host", "topic", "database", "key"])
     parts = draw.sample(words, draw.randint(1 if kind == "route" else 0, 3))
@@ -78,8 +85,7 @@ def judge_random_recording(seed: int, names: list[str], words: list[str]) -> Cou
     """Each request is known by its start, so the result shows what became of each value."""
     draw = random.Random(seed)
     place = random_place(draw, words)
-    # Nothing shows that a single route is a path.
-    count = max(round(400 ** draw.random()), 2 if place.kind == "route" else 1)
+    count = round(400 ** draw.random())
     users = dict(random_user(draw, names) for _ in range(count))
     ordinary = [(place, word) for word in draw.sample(words, draw.randint(0, min(5, len(users) // 2)))]
     ordinary += [(random_place(draw, words), draw.choice(words)) for _ in range(draw.randint(1, 20))]
@@ -91,20 +97,19 @@ def judge_random_recording(seed: int, names: list[str], words: list[str]) -> Cou
     spans = series(where.spans(value, round(draw.lognormvariate(8, 0.5))) for where, value, _ in requests)
     calls = Recording(draw.choice([otlp, jaeger, zipkin])(spans)).calls
     results = {call.times[0] // 100_000 - 1: f"{call.service}: {call.operation}".lower() for call in calls}
-    leaked, hidden, texts, sources = set(), set(), set(), defaultdict(set)
+    leaked, hidden, sources = set(), set(), defaultdict(set)
     for i, result in results.items():
         where, value, name = requests[i]
         if name:
-            texts.add(result)
-            if result.count(name) > f"{where.form} web get query send redis mysql gateway {{id}}".count(name):
+            if result.count(name) > f"{where.form} web get query send redis mysql gateway {{id}} name".count(name):
                 leaked.add(name)
-        elif "{id" in result:
+        elif "{" in result:
             hidden.add((where, value))
         sources[result].add("" if name else where.form.replace("{}", value))
     merged = {source for result, some in sources.items() if len(some) > 1 and "{id" in result for source in some} - {""}
-    if leaked or hidden or len(texts) > 1:
-        print(f"seed {seed}, {place}, {len(users)} users: leaked {leaked}, hidden {hidden}, became {sorted(texts)[:4]}")
-    return Counter(recordings=1, users=len(users), leaked=len(leaked), split=int(len(texts) > 1),
+    if leaked or hidden:
+        print(f"seed {seed}, {place}, {len(users)} users: leaked {leaked}, hidden {hidden}")
+    return Counter(recordings=1, users=len(users), leaked=len(leaked),
                    ordinary=len(set(ordinary)), hidden=len(hidden), merged=len(merged))
 
 
@@ -118,7 +123,6 @@ class RandomRecordings(ProgramTest):
             total.update(judge_random_recording(seed, GIVEN_NAMES + INVENTED, WORDS))
         with suite.aim("ORRERY_NAMES", str(dict(total))):
             self.assertEqual((total["leaked"], total["hidden"], total["merged"]), (0, 0, 0))
-            self.assertLessEqual(total["split"], 0.02 * total["recordings"])
 
 
 class Names(ProgramTest):
@@ -126,52 +130,38 @@ class Names(ProgramTest):
         self.assertEqual(names_of(place.spans(value) for value in values * times), set(expected))
 
     @suite.slow
-    def test_users_become_one_name_however_many_and_however_often(self) -> None:
-        places = {Place("path", "/{}/repos"): "web: GET /{id}/repos", Place("span", "sync.{}"): "web: sync.{id}",
-                  Place("path", "/api/v1/{}/inbox"): "web: GET /api/v1/{id}/inbox",
-                  Place("path", "/inbox/{}"): "web: GET /inbox/{id}", Place("span", "greet {}"): "web: greet {id}",
-                  Place("topic", "inbox.{}"): "inbox.{id}: inbox.{id} send",
-                  Place("host", "{}.pages.example"): "{id}.pages.example: GET",
-                  Place("peer", "{}.pages.example"): "{id}.pages.example: GET"}
-        for (place, expected), (count, times) in itertools.product(places.items(), [(1, 1), (2, 40), (10, 5), (80, 1)]):
-            self.check(place, INVENTED[:count], [expected], times)
+    def test_a_few_unknown_words_stay_apart_and_many_are_ids(self) -> None:
+        places = {Place("path", "/{}/repos"): "web: GET /{}/repos", Place("span", "sync.{}"): "web: sync.{}",
+                  Place("route", "/inbox/{}"): "web: GET /inbox/{}", Place("span", "greet {}"): "web: greet {}",
+                  Place("topic", "inbox.{}"): "inbox.{}: inbox.{} send",
+                  Place("host", "{}.pages.example"): "{}.pages.example: GET",
+                  Place("table", "{}.orders"): "mysql: SELECT {}.orders"}
+        for place, form in places.items():
+            for count, times in [(1, 1), (2, 40), (10, 5)]:
+                self.check(place, INVENTED[:count], numbered(form, count), times)
+            self.check(place, INVENTED[:80], [form.replace("{}", "{id}")], 1)
 
-    def test_a_path_that_is_passed_off_as_a_route(self) -> None:
-        for form in ("/inbox/{}", "/{}", "/{}/repos/:repo", "/api/v1/{}/inbox", "/api/inbox-{}"):
-            for count in (2, 80):
-                expected = "web: GET " + re.sub("[^/]*{}", "{id}", form)
-                self.check(Place("route", form), INVENTED[:count], [expected])
-        self.check(Place("route", "/users/{}"), ["ann"], ["web: GET /users/{id}"])
-        self.check(Place("route", "/inbox/{}/17"), ["ann"], ["web: GET /inbox/{id}/{id}"])
+    def test_many_operations_stay_apart(self) -> None:
+        self.check(Place("route", "/api/{}"), INVENTED[:80], numbered("web: GET /api/{}", 80))
+        self.check(Place("host", "{}"), INVENTED[:40], numbered("{}: GET", 40), 10)
         self.check(Place("route", "/api/{}"), INVENTED[:300], ["web: GET /api/{id}"], 1)
-        self.check(Place("table", "{}.orders"), ["ann", "bob"], ["mysql: SELECT {id}.orders"])
 
-    def test_declared_names_stay_in_any_language(self) -> None:
-        for form, values in [("/api/{}", INVENTED[:80]), ("/v2/{}/{nummer}", INVENTED[:5]),
-                             ("/shop/{}", ["kasse", "cart"]),
-                             ("/shop/{}", ["kasse", "größen", *WORDS[:3]]), ("/users/{}", [":kennung", "me"])]:
-            self.check(Place("route", form), values, ["web: GET " + form.replace("{}", value) for value in values])
-        self.check(Place("table", "{}"), ["kunden", "lager"], ["mysql: SELECT kunden", "mysql: SELECT lager"])
-        self.check(Place("peer", "{}"), ["kasse", "lager"], ["kasse: GET", "lager: GET"])
-        self.check(Place("span", "laden.Kasse/{}"), ["Zahlen", "Buchen"],
-                   ["web: laden.Kasse/Zahlen", "web: laden.Kasse/Buchen"])
-        self.check(Place("path", "/{}/Documents"), ["Ann.Lee"], ["web: GET /{id}/Documents"])
+    def test_the_known_words_around_a_hidden_one_stay(self) -> None:
+        self.check(Place("route", "/v2/cart/{}"), ["{nummer}"], ["web: GET /v2/cart/{name1}"])
+        self.check(Place("span", "{}.CartService/Add"), ["laden"], ["web: {name1}.CartService/Add"])
+        self.check(Place("path", "/{}/Documents"), ["Ann.Lee"], ["web: GET /{name1}/Documents"])
+        self.check(Place("route", "/users/{}"), ["ann", "bob"], ["web: GET /users/{id}"])
 
-    def test_routes_with_calls_of_their_own_stay(self) -> None:
-        traces = [Place("route", "/{}").spans(word) + [Span(2, 1, service, "get", "server", 10, 20)]
-                  for word, service in [("kasse", "payment"), ("suche", "search"), ("ann", "mail"), ("bob", "mail")]]
-        self.assertEqual({name for name in names_of(traces * 10) if name.startswith("web")},
-                         {"web: GET /kasse", "web: GET /suche", "web: GET /{id}"})
-
-    def test_the_name_of_a_service_is_known_everywhere(self) -> None:
+    def test_a_word_has_one_placeholder_everywhere(self) -> None:
         traces = [Place("topic", "{}.events").spans("kasse"), [Span(1, 0, "kasse", "pay", "server", 0, 9)]]
-        self.assertIn("kasse.events: kasse.events send", names_of(traces))
+        self.assertEqual(names_of(traces), {"{name1}.events: {name1}.events send", "{name1}: pay"})
 
     def test_an_ambiguous_word_goes_with_the_names_around_it(self) -> None:
         inbox = Place("path", "/inbox/{}")
         self.check(inbox, ["price", "search"], ["web: GET /inbox/price", "web: GET /inbox/search"])
-        self.check(inbox, ["price", "search", "smith", "jones"], ["web: GET /inbox/{id}", "web: GET /inbox/search"])
-        self.check(Place("span", "sync.{}"), ["j.price", "page42", "smith", "jones"], ["web: sync.{id}"])
+        self.check(inbox, ["price", "search", "smith", "jones"],
+                   [*numbered("web: GET /inbox/{}", 3), "web: GET /inbox/search"])
+        self.check(Place("span", "sync.{}"), ["j.price", "page42", "smith", "jones"], numbered("web: sync.{}", 4))
         self.check(Place("path", "/users/{}"), ["price", "datarunner"], ["web: GET /users/{id}"])
 
     def test_numbers(self) -> None:
@@ -185,29 +175,57 @@ class Names(ProgramTest):
         self.check(Place("path", "/tags/{}"), INVENTED[:40] + WORDS[:9] + ["new"] * 3,
                    ["web: GET /tags/{id}", "web: GET /tags/new"], 1)
 
-    def test_hidden_names_that_behave_differently_stay_apart(self) -> None:
-        path, host = Place("path", "/shop/{}"), Place("host", "api.{}.com")
+    def test_ids_that_behave_differently_stay_apart(self) -> None:
+        path = Place("path", "/users/{}")
         self.assertEqual(names_of([path.spans("kasse", 9000), path.spans("suche"), path.spans("lager")] * 10),
-                         {"web: GET /shop/{id}", "web: GET /shop/{id2}"})
-        other = [dataclasses.replace(span, service="mail") for span in host.spans("zentrale")]
-        self.assertEqual(names_of([host.spans("kasse"), other] * 10),
-                         {"api.{id}.com: GET", "api.{id2}.com: GET", "mail: home"})
+                         {"web: GET /users/{id}", "web: GET /users/{id2}"})
+
+
+def marked_traces() -> list[list[Span]]:
+    """Each name and each attribute of the manual's table has a marker of its own, which begins with "qzx"."""
+    markers = ("qzx" + word for word in INVENTED)
+    manual = (Path(__file__).parents[2] / "docs/model/traces.md").read_text()
+    rows = manual.split("### Attributes")[1].split("###")[0].splitlines()
+    keys = [key for row in rows if row.startswith("| `") for key in re.findall("`([^`]+)`", row.split("|")[1])]
+    traces = [Place(kind, "/inbox/{}" if kind in ("path", "route", "url") else "{}").spans(next(markers))
+              for kind in "path route span step url host peer topic database table key".split()]
+    for key in [*keys, "other.key"]:
+        value = next(markers)
+        children = [("client", {}), ("client", {"db.system": "mysql"}), ("producer", {})]
+        traces.append([Span(1, 0, "web", "GET", "server", 0, 900, {key: value}),
+                       *(Span(i, 1, "web", "GET", kind, 100 * i, 100 * i + 90, tags | {key: value})
+                         for i, (kind, tags) in enumerate(children, 2))])
+    service, orphan, probe = next(markers), next(markers), next(markers)
+    for namespace in (next(markers), next(markers), "4915112345678"):
+        traces.append([Span(1, 0, service, f"{next(markers)}.Cart/Qzxadd", "server", 0, 900, namespace=namespace),
+                       Span(2, 1, service, next(markers), "internal", 0, 800, namespace=namespace)])
+    return traces + [[Span(2, 7, orphan, next(markers), "client", 0, 9)],
+                     [Span(1, 0, probe, f"GET /{next(markers)}/health", "server", 0, 9)]]
 
 
 class Output(ProgramTest):
     @suite.slow
-    def test_neither_the_draft_nor_the_report_has_a_name(self) -> None:
-        kinds = "path route span step url host peer topic database table key".split()
-        traces = [Place(kind, "/inbox/{}" if kind in ("path", "route", "url") else "{}.inbox").spans(name)
-                  for kind in kinds for name in ("zelda", "zoran")]
-        stock = Span(2, 1, "stock", "hold zelda", "server", 10, 20)
-        traces += [[Span(1, 0, "web", "home", "server", 0, 90), stock]] * 5 + [[stock]]
-        self.write("t.json", json.dumps(otlp(series(traces * 12))))
-        report: Any = self.json("import", "t.json", "--progress")
-        text = self.orrery("import", "t.json", "-o", "draft.yaml").stdout + (self.folder / "draft.yaml").read_text()
-        self.assertNotRegex(str(report) + text, "(?i)zelda|zoran")
-        self.assertIn("web: {id}.inbox (24)", str(report["notes"]))
-        self.assertIn("stock: hold {id} (12)", str(report["notes"]))
+    def test_no_marker_in_any_field_reaches_any_output(self) -> None:
+        spans = series(marked_traces() * 10)
+        later = [dataclasses.replace(span, trace=span.trace + 10**6, start=span.start + 10**10, end=span.end + 10**10)
+                 for span in spans if span.trace <= 12]
+        for write in (otlp, jaeger, zipkin):
+            with self.subTest(write.__name__):
+                self.write("qzxfolder/qzxfirst.json", json.dumps(write(spans)))
+                self.write("qzxfolder/qzxsecond.json", json.dumps(write(later)))
+                self.write("qzxfolder/qzxnotes.txt", "notes")
+                done = self.orrery("import", "qzxfolder", "--json", "--progress", "-o", write.__name__)
+                written = done.stdout + done.stderr + (self.folder / write.__name__).read_text()
+                self.assertEqual(re.findall(r"(?i)\w*qzx\w*|4915112345678", written), [])
+        text = self.orrery("import", "qzxfolder").stdout
+        self.assertNotIn("qzx", text.lower())
+        self.assertIn("--keep-names", text)
+        hidden, kept = json.loads(done.stdout), self.json("import", "qzxfolder", "--keep-names")
+        self.assertNotIn("{name", str(kept))
+        self.assertIn("GET /inbox/qzx" + INVENTED[1], kept["scenario"])
+        self.assertEqual(kept["file_name"], "qzxfirst.yaml")
+        figures: Any = [sorted(str(row["recorded"]) for row in report["operations"]) for report in (hidden, kept)]
+        self.assertEqual(*figures)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,7 @@
 // `print_recording FILE...` prints the cleaned traces with tabs between the fields, for the tests of reading and
-// cleaning.
+// cleaning. It keeps unknown words, unless HIDE_WORDS is set.
+#include <cstdlib>
+
 #include <fmt/format.h>
 
 #include "import/cleaning/clean.h"
@@ -24,7 +26,8 @@ void print_call(const Recording& recording, const RecordedCall& call, int depth)
 int main(int argc, char** argv) {
   std::vector<TraceFile> files;
   for (int i = 1; i < argc; ++i) files.push_back({argv[i]});
-  const auto recording = read_traces(files).and_then(clean);
+  cleaning::Pseudonyms pseudonyms(std::getenv("HIDE_WORDS") != nullptr ? UnknownWords::hidden : UnknownWords::kept);
+  const auto recording = read_traces(files).and_then([&](SpanSet set) { return clean(std::move(set), pseudonyms); });
   if (!recording) {
     fmt::print(stderr, "{}\n", recording.error());
     return 2;

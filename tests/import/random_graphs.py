@@ -201,5 +201,6 @@ class Graph:
     def scenario(self) -> dict[str, Any]:
         mix = {name: f"{share:.0%}" for (_, name), share in zip(self.entries, self.shares)}
         users = {"kind": "client", "arrivals": f"poisson rate={self.rate}/s", "mix": mix, "calls": {"web": {}}}
-        return {"orrery": 1, "title": "A random service graph", "run_for": "10s", "call_defaults": {"timeout": "none"},
+        return {"orrery": 1, "x-generated": True,
+                "title": "A random service graph", "run_for": "10s", "call_defaults": {"timeout": "none"},
                 "system": {"users": users, **self.system}}

@@ -99,7 +99,7 @@ class RandomLimits(ProgramTest):
         for seed in seeds:
             with tempfile.TemporaryDirectory() as folder:
                 services, run = record(seed, recording, pathlib.Path(folder))
-                found = drafted_values(self.json("import", folder, codes=(0,)))
+                found = drafted_values(self.json("import", folder, "--keep-names", codes=(0,)))
             for service in services:
                 scores.update(verdicts(service, run, found, "sampl" in recording))
         print(recording, dict(sorted(scores.items())))

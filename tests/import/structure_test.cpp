@@ -32,7 +32,8 @@ Recording shop_recording() {
       add(id + 1, id, "cart", "SERVER", 1500 * id + 100, 1800);
     }
   }
-  return read_traces({{"shop.json", text}}).and_then(clean).value();
+  cleaning::Pseudonyms pseudonyms(UnknownWords::kept);
+  return clean(read_traces({{"shop.json", text}}).value(), pseudonyms).value();
 }
 
 using CleaningBug = std::function<void(std::vector<RecordedTrace>&)>;

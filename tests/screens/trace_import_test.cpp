@@ -56,5 +56,19 @@ TEST_CASE("the import screen shows an error, and ignores the result of a cancell
   CHECK(import_part(screen, "progress").share < 0);
 }
 
+TEST_CASE("the import screen hides unknown words until it is asked to keep them, and then imports again") {
+  TraceImport screen(false);
+  CHECK_FALSE(screen.keeps_names());
+  CHECK_FALSE(screen.act("names"));
+  CHECK(screen.keeps_names());
+  screen.on_start();
+  CHECK_FALSE(screen.act("names"));
+  CHECK(screen.keeps_names());
+  screen.on_report({{"scenario", "title: private"}});
+  CHECK(screen.act("names") == Wish::import_again);
+  CHECK_FALSE(screen.keeps_names());
+  CHECK_FALSE(screen.act("open"));
+}
+
 }  // namespace
 }  // namespace orrery::screens

@@ -15,7 +15,7 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr QSize kImportReportSize(1000, 680), kImportStartSize(760, 280);
+constexpr QSize kImportReportSize(1000, 680), kImportStartSize(760, 320);
 
 }  // namespace
 
@@ -40,7 +40,10 @@ void ImportDialog::start(const QStringList& paths) {
   process_.cancel();
   messages_.clear();
   import_.on_start();
-  process_.start(QStringLiteral("import --json --progress").split(u' ') + paths);
+  paths_ = paths;
+  QStringList command = QStringLiteral("import --json --progress").split(u' ');
+  if (import_.keeps_names()) command << QStringLiteral("--keep-names");
+  process_.start(command + paths);
   present();
 }
 
@@ -80,12 +83,13 @@ void ImportDialog::present() {
 void ImportDialog::act(const QString& id) {
   using Wish = screens::TraceImport::Wish;
   const auto wish = import_.act(id.toStdString());
-  if (!wish) return;
+  if (!wish) return view_->setView(import_.view());
   switch (*wish) {
     case Wish::try_example: return start({QStringLiteral("traces/hotrod")});
     case Wish::choose_files:
       return start(QFileDialog::getOpenFileNames(this, tr("Choose trace files"), {},
                                                  tr("Traces (*.json *.jsonl *.ndjson *.gz);;All files (*)")));
+    case Wish::import_again: return start(paths_);
     case Wish::close: return reject();
     case Wish::open_draft: break;
   }

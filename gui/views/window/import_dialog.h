@@ -41,7 +41,8 @@ class ImportDialog final : public QDialog {
 
   screens::TraceImport import_{true};
   ChildCommand process_;
-  QString messages_;  // the lines that are not JSON
+  QStringList paths_;  // of the latest import
+  QString messages_;   // the lines that are not JSON
   ScreenView* view_ = nullptr;
 };
 

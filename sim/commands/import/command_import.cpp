@@ -55,6 +55,8 @@ std::string import_text(const tracing::ImportReport& report, const ImportOptions
       text += paint.bold(padded(&item == &note.items.front() ? note.heading : "", kHeadingColumns));
       text += line(item, kHeadingColumns);
     }
+  if (std::ranges::count(report.tallies, std::string_view("hidden_words"), &tracing::Tally::key) > 0)
+    text += "\nTo keep the hidden words, add --keep-names.\n";
   if (options.output.empty())
     return text + fmt::format("\nNothing was written. To keep the draft, add -o {}\n", shell_word(report.file_name));
   return text + fmt::format(
@@ -81,7 +83,8 @@ class ImportMilestones {
 ExitCode import_command(const ImportOptions& options) {
   ProgressLine progress(options.progress);
   ImportMilestones milestones;
-  const auto report = tracing::import_traces(options.traces, [&](const tracing::ImportProgress& now) {
+  const auto words = options.keeps_names ? tracing::UnknownWords::kept : tracing::UnknownWords::hidden;
+  const auto report = tracing::import_traces(options.traces, words, [&](const tracing::ImportProgress& now) {
     if (milestones.passes_one(now)) progress.skip_pause();
     progress.tell([&](double) {
       return options.progress ? dump_json({{"text", now.text}, {"share", now.share}})

@@ -9,7 +9,7 @@ namespace orrery::cli {
 struct ImportOptions {
   std::vector<std::string> traces;  // files and folders
   std::string output;               // empty: only the report is printed
-  bool json = false, progress = false;
+  bool json = false, progress = false, keeps_names = false;
   ColorChoice color = ColorChoice::automatic;
 };
 
@@ -21,7 +21,8 @@ inline constexpr const char* kImportExamples = R"(Examples:
   orrery import my-traces.json my-load-test.json.gz -o my-system.yaml
 
 traces/hotrod is a shipped recording. The first file gives the draft its load. Traces of a load
-test or an incident add limits and timeouts. Nothing leaves this machine.)";
+test or an incident add limits and timeouts. Nothing leaves this machine. Unknown words
+in names become {name1}, {name2} and so on, unless you give --keep-names.)";
 
 inline Command declare_import(ImportOptions& options) {
   Command command{.name = "import",
@@ -35,6 +36,7 @@ inline Command declare_import(ImportOptions& options) {
           [](const std::string& name) { return is_folder(name) ? FileKinds() : FileKinds{FileKind::traces}; });
   command.option("-o,--output,--out", "FILE", options.output, "New file for the draft (default: print only the report)")
       .writes(Writes::new_file);
+  command.flag("--keep-names", options.keeps_names, "Keep the unknown words in names, which can be private");
   command.flag("--json", options.json, "Print the report and the draft as JSON");
   add_color(command, options.color);
   return command;

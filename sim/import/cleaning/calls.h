@@ -83,10 +83,10 @@ inline std::vector<Index> top_down(const Calls& calls) {
 Calls pair_spans(SpanForest forest);
 // Gives a service and an operation to each call that only its caller recorded.
 void name_callees(Calls& calls, TextTable& texts);
-// Replaces the parts of names that can be personal data. Later passes only combine the resulting names.
-void remove_personal_data(Calls& calls, const Vocabulary& vocabulary, TextTable& texts);
+// Replaces the parts of names that are ids. Later passes only combine the resulting names.
+void remove_ids(Calls& calls, const Vocabulary& vocabulary, TextTable& texts, Pseudonyms& pseudonyms);
 // Gives each address its own name, among the databases with one name and the callees without any.
-void separate_addresses(Calls& calls, const Vocabulary& vocabulary, TextTable& texts);
+void separate_addresses(Calls& calls, TextTable& texts);
 // Renames a database or a topic that has the name of a service, so that each name has one kind.
 void separate_kinds(Calls& calls, TextTable& texts);
 // Names a proxy's generic operation after the one that it forwards to.
@@ -98,6 +98,8 @@ void separate_methods(Calls& calls, TextTable& texts);
 // Leaves out health checks, telemetry, polls and streams.
 void leave_out_background(Calls& calls, const TextTable& texts);
 void correct_skew(Calls& calls, Tallies& tallies);
+// Hides the unknown words of all services and operations. It is the last pass, so no other depends on it.
+void hide_names(Calls& calls, TextTable& texts, Pseudonyms& pseudonyms);
 
 struct CallPeriod {
   std::vector<Index> roots;  // in the order of their starts

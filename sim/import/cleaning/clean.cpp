@@ -112,23 +112,24 @@ std::vector<RecordedPeriod> recorded_periods(const Calls& calls, std::vector<Ind
   return periods;
 }
 
-Calls cleaned_calls(std::vector<Span> spans, TextTable& texts, Tallies& tallies) {
+Calls cleaned_calls(std::vector<Span> spans, TextTable& texts, Tallies& tallies, Pseudonyms& pseudonyms) {
   SpanForest forest = link_spans(std::move(spans), texts, tallies);
-  const Vocabulary vocabulary(forest.spans, texts);
+  const Vocabulary vocabulary(forest.spans, texts.size());
   count_spans(forest);
   nest_layers(forest);
   infer_kinds(forest, tallies);
-  judge_leaves(forest, vocabulary, texts, tallies);
+  judge_leaves(forest, vocabulary, texts, tallies, pseudonyms);
   Calls calls = pair_spans(std::move(forest));
   name_callees(calls, texts);
-  remove_personal_data(calls, vocabulary, texts);
-  separate_addresses(calls, vocabulary, texts);
+  remove_ids(calls, vocabulary, texts, pseudonyms);
+  separate_addresses(calls, texts);
   separate_kinds(calls, texts);
   name_forwarded_requests(calls, texts);
   repair_traces(calls, texts);
   leave_out_background(calls, texts);
   separate_methods(calls, texts);
   correct_skew(calls, tallies);
+  hide_names(calls, texts, pseudonyms);
   return calls;
 }
 
@@ -144,13 +145,13 @@ std::string why_nothing_remains(const std::vector<Tally>& tallies, const std::ve
 
 }  // namespace cleaning
 
-tl::expected<Recording, std::string> clean(SpanSet set) {
+tl::expected<Recording, std::string> clean(SpanSet set, cleaning::Pseudonyms& pseudonyms) {
   Recording recording;
   recording.spans = std::ssize(set.spans) + set.spans_left_out;
   recording.tallies = std::move(set.tallies);
   TextTable texts(std::move(set.texts));
   Tallies tallies;
-  cleaning::Calls calls = cleaning::cleaned_calls(std::move(set.spans), texts, tallies);
+  cleaning::Calls calls = cleaning::cleaned_calls(std::move(set.spans), texts, tallies, pseudonyms);
   std::vector<cleaning::Index> kept = cleaning::kept_calls(calls);
   cleaning::tally_calls(calls, texts, tallies);
   cleaning::Counts roots;

@@ -33,20 +33,12 @@ std::vector<std::vector<Index>> by_server(const Calls& calls, std::vector<Index>
   return groups.all();
 }
 
-// The filter of personal data has run, so a host's name is added only if all its words are harmless.
-bool is_harmless(std::string_view host, const Vocabulary& vocabulary) {
-  return !host.empty() && std::ranges::all_of(vocabulary.parts_of(host), [](const NamePart& part) {
-    return part.kind <= WordKind::ordinary || part.kind == WordKind::number;
-  });
-}
-
-void name_servers(const std::vector<std::vector<Index>>& servers, Calls& calls, const Vocabulary& vocabulary,
-                  TextTable& texts) {
+void name_servers(const std::vector<std::vector<Index>>& servers, Calls& calls, TextTable& texts) {
   const auto host_of = [&](const std::vector<Index>& members) { return calls[members.front()].view.server.name; };
   for (std::size_t position = 0; position < servers.size(); ++position) {
     const TextId host = host_of(servers[position]);
     const std::string& shared = texts[calls[servers[position].front()].service];
-    const bool names_host = std::ranges::count(servers, host, host_of) == 1 && is_harmless(texts[host], vocabulary);
+    const bool names_host = std::ranges::count(servers, host, host_of) == 1 && host != 0;
     const TextId name = texts.add(names_host ? fmt::format("{} at {}", shared, texts[host])
                                              : fmt::format("{} ({})", shared, position + 1));
     const TextId peer = calls[servers[position].front()].view.peer;
@@ -67,7 +59,7 @@ bool has_word(std::string_view text, std::string_view word) {
 
 }  // namespace
 
-void separate_addresses(Calls& calls, const Vocabulary& vocabulary, TextTable& texts) {
+void separate_addresses(Calls& calls, TextTable& texts) {
   Counts traced;
   for (const Call& call : calls)
     if (call.callee != Callee::unseen) traced.add(call.service);
@@ -82,7 +74,7 @@ void separate_addresses(Calls& calls, const Vocabulary& vocabulary, TextTable& t
     if (servers.size() > kServersMax)
       for (const Index i : members) calls[i].guesses.add(Mess::merged_addresses);
     else if (servers.size() > 1)
-      name_servers(servers, calls, vocabulary, texts);
+      name_servers(servers, calls, texts);
   }
 }
 

@@ -10,21 +10,24 @@ namespace {
 constexpr std::uint32_t kNamedLeavesMin = 10;
 
 void name_in_report(const SpanForest& forest, const Groups& leaves, const Vocabulary& vocabulary,
-                    const TextTable& texts, Tallies& tallies) {
+                    const TextTable& texts, Tallies& tallies, Pseudonyms& pseudonyms) {
   std::vector<NameUse> names;
   for (const std::vector<Index>& members : leaves.all()) {
     const Span& span = forest.spans[members.front()];
     names.push_back({span.service, span.name, static_cast<std::uint32_t>(members.size())});
   }
-  const std::vector<std::string> filtered = filter_names(names, vocabulary, texts);
+  const std::vector<std::string> filtered = filter_names(names, vocabulary, texts, pseudonyms);
   for (std::size_t i = 0; i < names.size(); ++i)
-    if (names[i].count >= kNamedLeavesMin)
-      tallies.name(Mess::internal, call_name("", texts[names[i].scope], filtered[i]), names[i].count);
+    if (names[i].count >= kNamedLeavesMin) {
+      const std::string service = pseudonyms.of(texts[names[i].scope]);
+      tallies.name(Mess::internal, call_name("", service, pseudonyms.of(filtered[i])), names[i].count);
+    }
 }
 
 }  // namespace
 
-void judge_leaves(SpanForest& forest, const Vocabulary& vocabulary, TextTable& texts, Tallies& tallies) {
+void judge_leaves(SpanForest& forest, const Vocabulary& vocabulary, TextTable& texts, Tallies& tallies,
+                  Pseudonyms& pseudonyms) {
   // A shorter part of its parent is not worth naming.
   constexpr std::int64_t kParentPerLeafMax = 4;
   std::vector<bool> has_children(forest.spans.size()), is_in_call(forest.spans.size());
@@ -48,7 +51,7 @@ void judge_leaves(SpanForest& forest, const Vocabulary& vocabulary, TextTable& t
       long_leaves.add(key_of({span.service, span.name}), i);
     }
   }
-  name_in_report(forest, long_leaves, vocabulary, texts, tallies);
+  name_in_report(forest, long_leaves, vocabulary, texts, tallies, pseudonyms);
 }
 
 }  // namespace orrery::tracing::cleaning

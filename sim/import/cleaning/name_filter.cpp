@@ -10,8 +10,8 @@ namespace {
 
 // A place with more numbers or unknown words holds ids. There, an ordinary word with few uses is an id too.
 constexpr std::uint32_t kValuesMax = 30, kCommonUses = 3;
-// The most numbers or unknown words that can be operations.
-constexpr std::uint32_t kOperationsMax = 200;
+// The most numbers or unknown words that can be operations, and the uses that suggest one.
+constexpr std::uint32_t kOperationsMax = 200, kOperationUses = 10;
 
 // The distinct values at a place.
 struct PlaceValues {
@@ -80,7 +80,7 @@ class NameFilter {
   }
 
   // All names must have been added.
-  std::string filtered(const NameUse& use) const {
+  std::string filtered(const NameUse& use, Pseudonyms& pseudonyms) const {
     const std::vector<NamePart> parts = vocabulary_.parts_of(texts_[use.name]);
     const std::vector<Key> places = places_of(parts, scope_of(use));
     const bool is_declared = vocabulary_.is_declared(use.name);
@@ -89,6 +89,8 @@ class NameFilter {
       const bool is_data = parts[i].kind != WordKind::separator &&
                            (is_declared ? is_declared_data(parts, i, places[i]) : is_plain_data(parts, i, places[i]));
       text += is_data ? kIdPlaceholder : parts[i].text;
+      if (!is_data && parts[i].kind > WordKind::ordinary && values_.find(places[i])->is_mostly_unknown())
+        pseudonyms.distrust(parts[i].text);
     }
     return text;
   }
@@ -101,12 +103,13 @@ class NameFilter {
   bool is_plain_data(const std::vector<NamePart>& parts, std::size_t i, Key place) const {
     const NamePart& part = parts[i];
     const PlaceValues& values = *values_.find(place);
-    if (part.kind == WordKind::unknown) return true;
     if (part.kind == WordKind::ordinary)
       return values.is_mostly_unknown() && values.unknown > kValuesMax && uses_[value_key(place, part)] < kCommonUses;
-    if (values.is_mostly_unknown() || is_word_for_people(previous_segment(parts, i))) return true;
+    if (is_word_for_people(previous_segment(parts, i))) return true;
     const bool is_listed = is_in_first_word(parts, i) || is_operation_or_table(parts, i);
-    return part.kind == WordKind::number && values.numbers > (is_listed ? kOperationsMax : kValuesMax);
+    if (part.kind == WordKind::number && values.numbers > (is_listed ? kOperationsMax : kValuesMax)) return true;
+    return (part.kind == WordKind::unknown || values.is_mostly_unknown()) &&
+           values.unknown > (is_listed && is_frequent(place, part) ? kOperationsMax : kValuesMax);
   }
 
   // Some libraries pass a path off as a route, and some systems have a schema for each customer.
@@ -116,8 +119,11 @@ class NameFilter {
     if (part.kind == WordKind::ordinary || is_parameter(part)) return false;
     if (part.kind == WordKind::unknown && is_word_for_people(previous_segment(parts, i))) return true;
     if (values.unknown + values.numbers > kOperationsMax) return true;
-    return values.is_mostly_unknown() && values.unknown > 1 && (part.is_mixed || !is_operation_or_table(parts, i));
+    return values.is_mostly_unknown() && values.unknown > kValuesMax && !is_frequent(place, part) &&
+           (part.is_mixed || !is_operation_or_table(parts, i));
   }
+
+  bool is_frequent(Key place, const NamePart& part) const { return uses_[value_key(place, part)] >= kOperationUses; }
 
   const Vocabulary& vocabulary_;
   const TextTable& texts_;
@@ -128,12 +134,12 @@ class NameFilter {
 }  // namespace
 
 std::vector<std::string> filter_names(const std::vector<NameUse>& names, const Vocabulary& vocabulary,
-                                      const TextTable& texts) {
+                                      const TextTable& texts, Pseudonyms& pseudonyms) {
   NameFilter filter(vocabulary, texts);
   for (const NameUse& use : names) filter.add(use);
   std::vector<std::string> filtered;
   filtered.reserve(names.size());
-  for (const NameUse& use : names) filtered.push_back(filter.filtered(use));
+  for (const NameUse& use : names) filtered.push_back(filter.filtered(use, pseudonyms));
   return filtered;
 }
 

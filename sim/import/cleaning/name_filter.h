@@ -1,11 +1,12 @@
-// Replaces the parts of names that can be personal data. An unknown word always goes, unless its name is declared.
-// The remaining doubts are settled by the other values at the same place, which is a name with one part left open.
+// Replaces the parts of names that are ids, such as the users in paths, so that their names become one. That is decided
+// by the other values at the same place, which is a name with one part left open.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "import/cleaning/vocabulary.h"
+#include "import/cleaning/pseudonyms.h"
+#include "import/reading/text_table.h"
 
 namespace orrery::tracing::cleaning {
 
@@ -15,9 +16,10 @@ struct NameUse {
   std::uint32_t count = 0;
 };
 
-// Gives a text for each name. No pair of a scope and a name may occur twice.
+// Gives a text for each name. No pair of a scope and a name may occur twice. Tells `pseudonyms` which known words
+// stand among unknown ones.
 std::vector<std::string> filter_names(const std::vector<NameUse>& names, const Vocabulary& vocabulary,
-                                      const TextTable& texts);
+                                      const TextTable& texts, Pseudonyms& pseudonyms);
 
 // Equal for names that differ only in parts that are not ordinary.
 Key name_pattern(std::string_view name, const Vocabulary& vocabulary);

@@ -36,9 +36,9 @@ class Renaming {
     members_.add(key, call);
   }
 
-  void apply() {
+  void apply(Pseudonyms& pseudonyms) {
     for (Index i = 0; i < names_.size(); ++i) names_[i].count = static_cast<std::uint32_t>(members_.all()[i].size());
-    results_ = filter_names(names_, vocabulary_, texts_);
+    results_ = filter_names(names_, vocabulary_, texts_, pseudonyms);
     Groups namesakes;
     for (Index i = 0; i < names_.size(); ++i)
       if (names_[i].count >= kBehaviourCallsMin) namesakes.add(key_of({names_[i].scope, hash64(results_[i])}), i);
@@ -131,7 +131,7 @@ class Renaming {
 
 }  // namespace
 
-void remove_personal_data(Calls& calls, const Vocabulary& vocabulary, TextTable& texts) {
+void remove_ids(Calls& calls, const Vocabulary& vocabulary, TextTable& texts, Pseudonyms& pseudonyms) {
   // Hosts, databases and topics come first, so that the operations of those that become one are compared.
   {
     Counts traced;
@@ -140,11 +140,20 @@ void remove_personal_data(Calls& calls, const Vocabulary& vocabulary, TextTable&
     Renaming peers(calls, &Call::service, vocabulary, texts);
     for (Index i = 0; i < calls.size(); ++i)
       if (traced[calls[i].service] == 0) peers.add(i, static_cast<TextId>(calls[i].kind));
-    peers.apply();
+    peers.apply(pseudonyms);
   }
   Renaming operations(calls, &Call::operation, vocabulary, texts);
   for (Index i = 0; i < calls.size(); ++i) operations.add(i, calls[i].service);
-  operations.apply();
+  operations.apply(pseudonyms);
+}
+
+void hide_names(Calls& calls, TextTable& texts, Pseudonyms& pseudonyms) {
+  FlatTable<TextId> hidden;
+  for (const CallField field : {&Call::service, &Call::operation})
+    for (Call& call : calls) {
+      if (!hidden.contains(call.*field)) hidden.set(call.*field, texts.add(pseudonyms.of(texts[call.*field])));
+      call.*field = *hidden.find(call.*field);
+    }
 }
 
 }  // namespace orrery::tracing::cleaning

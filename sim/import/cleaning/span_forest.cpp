@@ -38,7 +38,7 @@ void complete_with(Span& whole, const Span& part) {
   if (whole.start == kNoTime) whole.start = part.start;
   if (whole.duration == kNoTime) whole.duration = part.duration;
   if (whole.kind == SpanKind::unknown) whole.kind = part.kind;
-  for (const auto field : {&Span::peer, &Span::code, &Span::method, &Span::service_namespace, &Span::peer_namespace})
+  for (const auto field : {&Span::peer, &Span::method, &Span::service_namespace, &Span::peer_namespace})
     if (whole.*field == 0) whole.*field = part.*field;
   if (whole.name == 0 || (part.name != 0 && part.name_source > whole.name_source)) {
     whole.name = part.name;

@@ -3,8 +3,8 @@
 
 #include <vector>
 
+#include "import/cleaning/pseudonyms.h"
 #include "import/cleaning/tables.h"
-#include "import/cleaning/vocabulary.h"
 #include "import/reading/tallies.h"
 #include "import/reading/text_table.h"
 
@@ -50,6 +50,7 @@ void nest_layers(SpanForest& forest);
 void infer_kinds(SpanForest& forest, Tallies& tallies);
 
 // Turns an unmarked span that is named after a database into a query. Of the other leaves, it names the long ones.
-void judge_leaves(SpanForest& forest, const Vocabulary& vocabulary, TextTable& texts, Tallies& tallies);
+void judge_leaves(SpanForest& forest, const Vocabulary& vocabulary, TextTable& texts, Tallies& tallies,
+                  Pseudonyms& pseudonyms);
 
 }  // namespace orrery::tracing::cleaning

@@ -51,21 +51,12 @@ std::size_t leading_word_size(std::string_view text) {
 
 }  // namespace
 
-Vocabulary::Vocabulary(const std::vector<Span>& spans, const TextTable& texts) : is_declared_(texts.size()) {
+Vocabulary::Vocabulary(const std::vector<Span>& spans, std::size_t texts) : is_declared_(texts) {
   for (const std::string_view word : words(kOrdinaryWords)) words_.set(hash64(word), WordKind::ordinary);
   for (const std::string_view word : words(kAmbiguousWords)) words_.set(hash64(word), WordKind::ambiguous);
-  std::vector<bool> is_code(texts.size());
-  for (const Span& span : spans) {
-    is_code[span.service] = is_code[span.code] = true;
-    // A route from which an id had to be removed is only a path.
+  // A route from which an id had to be removed is only a path.
+  for (const Span& span : spans)
     if (span.name_source == NameSource::declared && !span.has_placeholder) is_declared_[span.name] = true;
-  }
-  for (TextId id = 0; id < texts.size(); ++id)
-    for (std::string_view rest = texts[id]; is_code[id] && !rest.empty();) {
-      const std::size_t size = leading_word_size(rest);
-      if (starts_word(rest[0]) && size > 1) words_.set(hash64(ascii::lower(rest.substr(0, size))), WordKind::ordinary);
-      rest.remove_prefix(size);
-    }
 }
 
 bool Vocabulary::is_known_form(std::string_view word) const {
@@ -159,6 +150,16 @@ std::vector<NamePart> Vocabulary::parts_of(std::string_view name) const {
     name.remove_prefix(end);
   }
   add_words(name, parts);
+  return parts;
+}
+
+std::vector<NamePart> Vocabulary::phrases_of(std::string_view name) const {
+  std::vector<NamePart> parts;
+  while (!name.empty()) {
+    const std::size_t size = std::max<std::size_t>(1, std::min(name.find_first_of("/{}()"), name.size()));
+    add_words(name.substr(0, size), parts);
+    name.remove_prefix(size);
+  }
   return parts;
 }
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "import/cleaning/tables.h"
-#include "import/reading/text_table.h"
+#include "import/spans.h"
 
 namespace orrery::tracing::cleaning {
 
@@ -28,14 +28,16 @@ struct NamePart {
 
 class Vocabulary {
  public:
-  // Adds the words of the spans' services and of their `code` to the built-in ones.
-  Vocabulary(const std::vector<Span>& spans, const TextTable& texts);
+  // The spans only say which names are declared. Their words never become known.
+  explicit Vocabulary(const std::vector<Span>& spans = {}, std::size_t texts = 0);
 
   // Whether a span gives this name as its route, table or RPC method.
   bool is_declared(TextId name) const { return name < is_declared_.size() && is_declared_[name]; }
   // The parts refer to `name`, and together give all of it. Adjacent words that are not ordinary form one part,
   // as in "j.smith42".
   std::vector<NamePart> parts_of(std::string_view name) const;
+  // The same, but the segments of a path are divided into their words too.
+  std::vector<NamePart> phrases_of(std::string_view name) const;
 
  private:
   // These three take lower-case letters.

@@ -156,7 +156,7 @@ std::string recording_summary(const Recording& recording, const Draft& draft) {
   return text + fmt::format(
                     " The traces cover {} separate periods. The load and the table are those of the first ({}); the "
                     "others add traces of rare operations.",
-                    recording.periods.size(), source_of(recording.periods.front()));
+                    recording.periods.size(), recording.periods.front().source);
 }
 
 std::vector<ImportNote> import_notes(const Recording& recording, const Limits& limits, const Draft& draft,

@@ -2,14 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
 
 #include <fmt/format.h>
 
 #include "import/limits/statistics.h"
 #include "import/model/load.h"
-#include "run/name_list.h"
-#include "text/safe_text.h"
 
 namespace orrery::tracing {
 
@@ -19,7 +16,6 @@ namespace {
 constexpr std::size_t kOtherLoadsMax = 3;
 // Rates within this share of each other are the same load.
 constexpr double kSameLoadShare = 0.2;
-constexpr std::size_t kNamedFilesMax = 3;
 
 // An overload can look like an incident, so one that covers most of the period counts.
 TraceList compared_traces(const RecordedPeriod& period) {
@@ -32,7 +28,7 @@ TraceList compared_traces(const RecordedPeriod& period) {
 }
 
 LoadFit load_of(const Recording& recording, const RecordedPeriod& period, const Draft& draft) {
-  LoadFit load{draft, Duration::nanoseconds(period.time.length()), source_of(period)};
+  LoadFit load{draft, Duration::nanoseconds(period.time.length()), period.source};
   for (DraftGroup& client : load.draft.groups) {
     if (client.kind != DraftGroup::Kind::client) continue;
     const auto callee = std::ranges::find(draft.groups, client.calls.front().group, &DraftGroup::name);
@@ -66,17 +62,6 @@ std::vector<LoadFit> other_loads(const Recording& recording, const Draft& draft)
     previous = intervals[i];
   }
   return loads;
-}
-
-std::string source_of(const RecordedPeriod& period) {
-  std::vector<std::string> names;
-  for (const std::string& file : period.files) {
-    const std::filesystem::path path(file), folder = path.parent_path().filename();
-    const bool names_folder = period.files.size() > kNamedFilesMax && !folder.empty();
-    std::string name = single_line((names_folder ? folder : path.filename()).string());
-    if (names.empty() || names.back() != name) names.push_back(std::move(name));
-  }
-  return name_list(names);
 }
 
 std::string load_text(const Draft& draft) {

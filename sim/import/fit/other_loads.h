@@ -19,8 +19,6 @@ struct LoadFit {
 // The heaviest loads that differ from the draft's and from each other, in descending order and without `simulated`.
 std::vector<LoadFit> other_loads(const Recording& recording, const Draft& draft);
 
-// The names of a period's files, or that of their folder if they are many.
-std::string source_of(const RecordedPeriod& period);
 // Such as "24/s".
 std::string load_text(const Draft& draft);
 

@@ -249,9 +249,14 @@ std::string draft_yaml(const Draft& draft) {
       {fmt::format("result: Requests to {0} took {{p50 latency of {1}}} at p50, and {{p99 latency of {1}}} at p99.",
                    client.calls.front().group, client.name)},
       {"run_for: " + duration_text(draft.run_for)},
-      {"network: { latency: 0s }", mark_of(Basis::inferred, "the recorded times include the network")},
-      {"call_defaults: { timeout: none }", mark_of(Basis::assumed, "traces show a timeout only when it expires")},
-      {""}};
+      {"network: { latency: 0s }", mark_of(Basis::inferred, "the recorded times include the network")}};
+  const auto lacks_timeout = [](const DraftGroup& group) {
+    return std::ranges::any_of(group.calls, [](const DraftCall& call) { return !call.limits.timeout.value; });
+  };
+  if (std::ranges::any_of(draft.groups, lacks_timeout))
+    lines.push_back(
+        {"call_defaults: { timeout: none }", mark_of(Basis::assumed, "traces show a timeout only when it expires")});
+  lines.emplace_back();
   MarkedLines groups;
   for (const DraftGroup& group : draft.groups) {
     add_section(groups, name_yaml(group.name), group_entries(group));

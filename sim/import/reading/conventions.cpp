@@ -201,16 +201,6 @@ std::string peer_name(PeerKind kind, std::string_view host, const Attributes& at
   return without_ids(host_name(host).empty() ? system : host_name(host));
 }
 
-// A peer service with a dot or a colon can be the host of one request.
-std::string code_names(std::string_view name, const Attributes& attributes) {
-  std::string_view peer = without_credentials(attributes[Attribute::peer]);
-  if (peer.find_first_of(".:/") != std::string_view::npos) peer = {};
-  const std::string method = is_grpc_name(name)
-                                 ? std::string(name)
-                                 : joined(attributes[Attribute::rpc_service], "/", attributes[Attribute::rpc_method]);
-  return joined(method, " ", peer);
-}
-
 // By the conventions, these codes are errors only in a client's span. The first ones say that the server has refused
 // or not finished the request, so the call has failed. With the others, it has answered that the request is wrong.
 bool is_refusal(const Attributes& attributes) {
@@ -332,7 +322,6 @@ void describe_span(Span& span, std::string_view name, const Attributes& attribut
   const std::string safe = without_ids(chosen.text);
   span.name = texts.add(safe);
   span.name_source = chosen.source;
-  span.code = texts.add(code_names(chosen.text, attributes));
   span.has_placeholder = safe != chosen.text && safe.find('{') != std::string::npos;
   span.method = texts.add(method_label(attributes));
   const bool has_address = span.is_outgoing() || span.kind == SpanKind::server || span.peer_kind == PeerKind::database;

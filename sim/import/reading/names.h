@@ -1,4 +1,4 @@
-// Removes ids and other users' data from one name. Cleaning replaces the words that it does not know.
+// Removes ids and other users' data from one name. Cleaning hides the words that it does not know.
 #pragma once
 
 #include <string>

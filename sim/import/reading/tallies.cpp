@@ -50,7 +50,7 @@ constexpr TallyWording kTallyWordings[] = {
     {Mess::skewed, "skewed", "call", " shifted for clock skew"},
     {Mess::doubled, "doubled", "doubled span", " merged"},
     {Mess::internal, "internal", "internal span", " merged"},
-    {Mess::placeholders, "placeholders", "name", " with ids or unknown words replaced"},
+    {Mess::placeholders, "placeholders", "name", " with ids replaced"},
 };
 static_assert(std::size(kTallyWordings) == static_cast<std::size_t>(Mess::placeholders) + 1);
 

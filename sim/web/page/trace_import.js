@@ -8,6 +8,9 @@ import { openNew } from "./session.js";
 
 const SNIFFED_BYTES = 65536;
 let work = new AbortController();
+/** @type {File[]} */
+let latestFiles = [];
+let keepsNames = false;
 
 /** @param {File[]} files */
 export async function hasTraces(files) {
@@ -27,6 +30,8 @@ async function tell(event) {
   if (!answer) return;
   body.draw(answer.view.body);
   foot.draw(answer.view.foot);
+  keepsNames = answer.keepsNames;
+  if (answer.wish === "importAgain") void importTraces(latestFiles);
   if (answer.wish === "chooseFiles") element("import-files").click();
   if (answer.wish === "close" || answer.draft) dialogOf("import").close();
   if (answer.draft) {
@@ -48,10 +53,11 @@ export const showImport = () => present({});
 /** @param {File[]} files */
 export async function importTraces(files) {
   if (!files.length) return;
+  latestFiles = files;
   work.abort();
   const { signal } = work = new AbortController();
   present({ start: true });
-  const result = await withEngine(signal, engine => engine.ask("importTraces", { files }, progress => void tell({ progress })))
+  const result = await withEngine(signal, engine => engine.ask("importTraces", { files, keepsNames }, progress => void tell({ progress })))
     .then(report => ({ report }), error => ({ failure: messageOf(error) }));
   if (!signal.aborted) await present(result);
 }

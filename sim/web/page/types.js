@@ -145,7 +145,7 @@
  * @property {object} weakPoints likewise
  * @property {{isTraces: boolean}} isTraces
  * @property {object} importTraces only a presenter reads it
- * @property {{view: Record<"body" | "foot", ViewPart[]>, wish: string, draft?: {name: string, text: string}}} importScreen
+ * @property {{view: Record<"body" | "foot", ViewPart[]>, wish: string, keepsNames: boolean, draft?: {name: string, text: string}}} importScreen
  * @property {import("../../export/player/events.js").Events & {precedent: object}} open without its methods
  * @property {Frame} frame
  * @property {{}} rival
