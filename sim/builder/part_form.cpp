@@ -14,6 +14,7 @@
 #include "scenario/language/language.h"
 #include "scenario/language/settings.h"
 #include "services/calls/policies.h"
+#include "text/quoted.h"
 #include "text/replace.h"
 
 namespace orrery::gui {
@@ -61,6 +62,17 @@ PartForm scenarioForm(const YamlNode& root) {
   return form;
 }
 
+// Each handler can have a time and an error rate of its own, which replace those of the group.
+void addHandlerFields(PartForm& form, const YamlNode& handles) {
+  for (const YamlEntry& handler : handles.entries)
+    for (const auto& [key, label] :
+         {std::pair("service_time", "service time"), std::pair("error_rate", "error rate")}) {
+      SettingField& field = form.fields.emplace_back(
+          fieldOf(language::handler.find(key)->parameter, fmt::format("handles.{}.", path_key_text(handler.key))));
+      field.label = fmt::format("{} of {}", label, handler.key);
+    }
+}
+
 PartForm groupForm(const YamlNode& root, const std::string& group) {
   const NodeKind* kind = kindOfGroup(root, group);
   if (kind == nullptr) return {};
@@ -71,8 +83,11 @@ PartForm groupForm(const YamlNode& root, const std::string& group) {
     if (key.name() != "kind" && key.name() != "left_out" && key.section == nullptr &&
         (key.name() != "count" || !kind->is_single))
       form.fields.push_back(fieldOf(key.parameter));
+  if (const YamlNode* handles = yaml_at(root, {"system", group, "handles"}); handles != nullptr && has_steps(*kind))
+    addHandlerFields(form, *handles);
   std::vector<std::string_view> main{kNameField, "count"};
   main.insert(main.end(), kind->main_settings.begin(), kind->main_settings.end());
+  if (const auto time = std::ranges::find(main, "service_time"); time != main.end()) main.insert(time + 1, "handles");
   finishForm(form, root, main);
   return form;
 }

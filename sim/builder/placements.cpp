@@ -9,6 +9,7 @@
 #include "core/value_text.h"
 #include "editing/breaks.h"
 #include "patterns/registry.h"
+#include "scenario/idle_removal.h"
 
 namespace orrery::gui {
 
@@ -157,7 +158,8 @@ EditedText withPartTakenOut(const SystemBuilder& system, const ScenarioPart& par
     if (text && other.link.to == part.name && other.link.setting.empty())
       text = system.with(*text).withCallRedirected(other.link, own.front().to);
   if (text) text = system.with(*text).without(part);
-  return text && system.newError(*text).empty() ? text : system.without(part);
+  if (!text) return system.without(part);
+  return system.newError(without_idle_settings(system.with(*text).source()).text).empty() ? text : system.without(part);
 }
 
 }  // namespace orrery::gui

@@ -6,6 +6,7 @@
 
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/idle_removal.h"
 #include "scenario/loader.h"
 
 namespace orrery::gui {
@@ -27,8 +28,7 @@ EditedText withOverridesInVariant(const run_file::Head& head) {
 
 }  // namespace
 
-EditedText withFault(const std::string& text, const std::string& id,
-                                                 const std::string& fault) {
+EditedText withFault(const std::string& text, const std::string& id, const std::string& fault) {
   YamlNode item = value_node(fault);
   if (!item.is_map()) return tl::unexpected(fmt::format("expected a fault, found {}", found_text(item)));
   if (item.find("id") == nullptr) item.entries.insert(item.entries.begin(), {"id", {}, text_node(id)});
@@ -53,11 +53,15 @@ EditedText scenarioOfBranch(const run_file::Head& head) {
   EditedText text = withSeed(head.source, head.seed);
   for (const auto& [path, value] : head.overrides)
     if (text) text = withOverride(*text, head.variant, path, value);
+  const auto trimmed = [&](const std::string& one) {
+    return without_idle_settings(scenario_text_as(one, head.path)).text;
+  };
+  if (!head.overrides.empty()) text = text.map(trimmed);
   const auto isValid = [&](const EditedText& one) {
     return one && load_scenario_text(scenario_text_as(*one, head.path), {head.variant, {}});
   };
   if (head.variant.empty() || head.overrides.empty() || isValid(text)) return text;
-  const EditedText own = withOverridesInVariant(head);
+  const EditedText own = withOverridesInVariant(head).map(trimmed);
   return isValid(own) ? own : text;
 }
 

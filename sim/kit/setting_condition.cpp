@@ -11,6 +11,18 @@ std::string_view process_owner(const GroupSpec& group) {
   return group.values.has("deployment") && group.values.boolean("deployment.same_process") ? group.beside : group.name;
 }
 
+// The need `a handler without PATH`: some request or event takes the group's value, and not that of a handler.
+bool inherits_from_group(const GroupSpec& group, std::string_view path) {
+  const auto inherits = [&](const steps::Handler& handler) {
+    return path == "service_time" ? !handler.service_time : !handler.error_rate;
+  };
+  const auto is_unhandled = [&](Name name) { return steps::find_handler(group.handlers, name) == nullptr; };
+  if (group.handlers.empty() || std::ranges::any_of(group.handlers, inherits)) return true;
+  // A consumer can get any event. A service without data accepts only what it handles.
+  if (!group.kind->server) return is_unhandled(steps::kOther);
+  return executes_operations(group) && std::ranges::any_of(group.operations, is_unhandled);
+}
+
 bool meets_need(const GroupSpec& group, std::string_view need) {
   if (need.empty()) return false;
   if (need == "calls") return !group.values.calls().empty();
@@ -22,6 +34,8 @@ bool meets_need(const GroupSpec& group, std::string_view need) {
     });
   if (constexpr std::string_view kOfProcess = "a process with "; need.starts_with(kOfProcess))
     return process_has(group, need.substr(kOfProcess.size()));
+  if (constexpr std::string_view kOfHandler = "a handler without "; need.starts_with(kOfHandler))
+    return inherits_from_group(group, need.substr(kOfHandler.size()));
   if (need.starts_with("a "))
     return std::ranges::any_of(system_of(group.values).linked_to(group, LinkType::uses),
                                [&](const GroupSpec* user) { return user->kind->name == need.substr(2); });

@@ -44,6 +44,10 @@ std::span<const NodeKind> node_kinds() {
         kind.fields.push_back(kUpdatesRejected);
     for (NodeKind& kind : all)
       if (has_all_policies(kind)) config::add_config_watching(kind);
+    for (NodeKind& kind : all)
+      if (has_steps(kind))
+        kind.conditions.insert(kind.conditions.end(), {{"service_time", "a handler without service_time"},
+                                                       {"error_rate", "a handler without error_rate"}});
     for (NodeKind& kind : all) add_presets(kind);
     for (NodeKind& kind : all) add_starting_state(kind);
     for (NodeKind& kind : all) deployment::add_settings(kind);

@@ -9,9 +9,11 @@
 
 #include "core/value_text.h"
 #include "input/input_files.h"
+#include "scenario/checks/idle_report.h"
 #include "scenario/document/python_spellings.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/idle_removal.h"
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/language.h"
@@ -30,6 +32,9 @@
 
 namespace orrery {
 namespace {
+
+// ParsedScenario::drop_knobs() leaves the knobs under this key, where only their paths are read.
+constexpr std::string_view kDroppedKnobs = "x-dropped-knobs";
 
 // One override of the command line, as a source of its own for messages.
 struct Override {
@@ -95,6 +100,9 @@ class Loader {
     }
     return scenarios;
   }
+
+  // After load().
+  const std::vector<Place>& idle_places() const { return idle_places_; }
 
   std::string definition() {
     if (!root_) return {};
@@ -172,6 +180,9 @@ class Loader {
     const Reporter base = validate(nullptr);
     if (!is_chosen_alone)
       for (const Reporter::Found& found : base.found()) reporter_.add(found);
+    else  // A knob is for all variants, but any other override must have an effect in the chosen one.
+      std::erase_if(conditional_,
+                    [&](const ConditionalSetting& one) { return one.place.source != 0 && !turns_knob(one.place); });
     for (const ReadVariant& variant : variants) {
       if (is_chosen_alone && !is_chosen(variant)) continue;
       const Reporter with_variant = validate(&variant);
@@ -181,19 +192,48 @@ class Loader {
         if (!is_of_base || is_chosen_alone) reporter_.add(std::move(found));
       }
     }
-    report_idle(conditional_, Diagnostic::Severity::warning);
-    report_idle(left_out_, Diagnostic::Severity::error);
+    report_left_out();
+    // After an error, a setting may only seem to be idle.
+    if (!reporter_.has_errors()) report_idle();
     return wanted;
   }
 
-  // A setting of the file may be meant for one variant, or for other overrides.
-  void report_idle(const std::vector<std::pair<Place, std::string>>& settings, Diagnostic::Severity severity) {
+  std::vector<std::string> knob_paths() const {
+    std::vector<std::string> paths;
+    for (const std::string_view key : {std::string_view("knobs"), kDroppedKnobs})
+      for (const YamlNode* knob : items_at(*root_, key)) paths.push_back(text_at(*knob, "path"));
+    return paths;
+  }
+
+  bool turns_knob(Place place) const {
+    return std::ranges::any_of(overrides_, [&](const Override& one) {
+      return one.path_place.source == place.source && std::ranges::count(knob_paths(), one.path) > 0;
+    });
+  }
+
+  void report_idle() {
+    if (std::ranges::all_of(conditional_, [](const ConditionalSetting& one) { return one.problem.empty(); })) return;
+    std::vector<std::string> paths = knob_paths();
+    for (const Override& one : overrides_) paths.push_back(one.path);
+    Adjustments adjustments{{}, !overrides_.empty()};
+    for (const std::string& path : paths)
+      adjustments.paths.push_back(keys_from_path(spell_path(*root_, path).declared));
+    LoadContext load{reporter_, text_.directory};
+    load.is_stored = root_->find(kStoredKey) != nullptr;
+    load.conditional = std::move(conditional_);
+    load.product_settings = std::move(product_settings_);
+    idle_places_ = report_idle_settings(load, adjustments);
+  }
+
+  // A name of the file may be meant for one variant, or for other overrides.
+  void report_left_out() {
+    const std::vector<std::pair<Place, std::string>>& settings = left_out_;
     for (auto one = settings.begin(); one != settings.end(); ++one) {
       const auto is_same = [&](const auto& other) { return other.first == one->first; };
       const auto has_effect = [&](const auto& other) { return is_same(other) && other.second.empty(); };
       if (std::none_of(settings.begin(), one, is_same) && std::ranges::none_of(settings, has_effect) &&
           (overrides_.empty() || one->first.source != 0))
-        reporter_.add({one->first, severity, one->second, {}});
+        reporter_.error(one->first, one->second);
     }
   }
 
@@ -222,7 +262,11 @@ class Loader {
     std::ranges::copy(left_out.caveats, std::back_inserter(caveats));
     std::ranges::copy(left_out.names, std::back_inserter(left_out_));
     scenario.caveats = std::move(caveats);
-    conditional_.insert(conditional_.end(), load.conditional.begin(), load.conditional.end());
+    // A stage changes a student's design, and so can make a setting idle that neither of them can remove.
+    if (scenario.is_stage || text_at(root, "x-generated") == "true")
+      for (ConditionalSetting& setting : load.conditional) setting.is_tolerated = true;
+    std::ranges::move(load.conditional, std::back_inserter(conditional_));
+    std::ranges::copy(load.product_settings, std::back_inserter(product_settings_));
     return scenario;
   }
 
@@ -263,7 +307,11 @@ class Loader {
         did_you_mean(options_.variant, known));
   }
 
-  std::vector<std::pair<Place, std::string>> conditional_, left_out_;  // of all variants
+  // These three are of all variants.
+  std::vector<ConditionalSetting> conditional_;
+  std::vector<Place> product_settings_;
+  std::vector<std::pair<Place, std::string>> left_out_;
+  std::vector<Place> idle_places_;
   const ScenarioText& text_;
   const std::optional<YamlNode>& root_;
   const LoadOptions& options_;
@@ -305,6 +353,15 @@ tl::expected<Scenario, Diagnostics> load_scenario_text(const ScenarioText& text,
   return scenario;
 }
 
+std::vector<Place> idle_places(const ScenarioText& source) {
+  Reporter reporter;
+  reporter.add_source(source.shown_name, source.text);
+  const std::optional<YamlNode> root = parse_yaml(source.text, reporter);
+  const LoadOptions options;
+  Loader loader(source, root, std::move(reporter), options);
+  return loader.load(false) ? std::vector<Place>() : loader.idle_places();
+}
+
 ParsedScenario::ParsedScenario(const ScenarioText& text) : text_(text) {
   reporter_.add_source(text_.shown_name, text_.text);
   root_ = parse_yaml(text_.text, reporter_);
@@ -327,7 +384,7 @@ std::string ParsedScenario::declared_path(std::string_view path) const {
 std::string ParsedScenario::definition() const { return Loader(text_, root_, reporter_, {}).definition(); }
 
 void ParsedScenario::drop_knobs() {
-  if (root_) std::erase_if(root_->entries, [](const YamlEntry& entry) { return entry.key == "knobs"; });
+  if (YamlEntry* knobs = root_ ? root_->find("knobs") : nullptr) knobs->key = kDroppedKnobs;
 }
 
 void ParsedScenario::ask_for(const std::vector<std::string>& figures) {

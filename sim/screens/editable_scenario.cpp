@@ -4,10 +4,14 @@
 #include <array>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "builder/placements.h"
 #include "builder/tiles.h"
 #include "editing/changed_example.h"
+#include "editing/knob_values.h"
+#include "scenario/idle_removal.h"
+#include "scenario/language/language.h"
 
 namespace orrery::screens {
 
@@ -81,16 +85,30 @@ class EditableScenario final : public Editable {
     return placements_of(gui::connectionsFrom(system_, group, target), false);
   }
 
-  gui::PartForm form(const Item& item) const override { return gui::formOf(system_.root(), part_of(item)); }
+  gui::PartForm form(const Item& item) const override {
+    const gui::ScenarioPart& part = part_of(item);
+    gui::PartForm form = gui::formOf(system_.root(), part);
+    if (part.type == PartType::group && yaml_at(system_.root(), {"system", part.name, "handles"}) != nullptr)
+      std::erase_if(form.fields,
+                    [&](const gui::SettingField& field) { return is_replaced_by_handlers(field, part.name); });
+    return form;
+  }
 
   Changed with_value(const Item& item, const gui::SettingChange& change) const override {
     gui::ScenarioPart part = part_of(item);
     const EditedText edited = system_.withSetting(part, change);
     if (!edited) return tl::unexpected(edited.error());
     if (part.type == PartType::group && change.path == gui::kNameField) part.name = change.yaml;
-    TextChange changed{.text = *edited, .item = item_id_of(part), .doubt = system_.newError(*edited)};
+    TextChange changed = trimmed({.text = *edited, .item = item_id_of(part)});
+    if (changed.text != *edited) {
+      const std::string path = form(item).prefix + change.path;
+      if (gui::givenValue(system_.with(*edited).root(), path) !=
+          gui::givenValue(system_.with(changed.text).root(), path))
+        return tl::unexpected(system_.newError(*edited) + ".");
+    }
+    changed.doubt = system_.newError(changed.text);
     // An incomplete system has errors anyway, and a change may only reword them.
-    if (!changed.doubt.empty() && system_.with(*edited).errors().size() <= system_.errors().size())
+    if (!changed.doubt.empty() && system_.with(changed.text).errors().size() <= system_.errors().size())
       changed.doubt.clear();
     return changed;
   }
@@ -99,21 +117,41 @@ class EditableScenario final : public Editable {
     const EditedText edited = gui::withPartTakenOut(system_, part_of(item));
     if (!edited) return tl::unexpected(edited.error());
     const bool took_more = gui::partsOf(system_.with(*edited).root()).size() + 1 < parts_.size();
-    return TextChange{*edited, "remove " + item.title,
-                      fmt::format("Removed “{}”{}.", item.title,
-                                  took_more ? " and the parts that needed it. Undo brings all back" : "")};
+    return trimmed({*edited, "remove " + item.title,
+                    fmt::format("Removed “{}”{}.", item.title,
+                                took_more ? " and the parts that needed it. Undo brings all back" : "")});
   }
 
   Changed with_duplicate(const Item& item) const override {
     const std::string& name = part_of(item).name;
     return gui::withDuplicate(system_, name).map([&](std::string edited) {
-      return TextChange{.text = std::move(edited),
-                        .name = "duplicate " + name,
-                        .item = item_id_of({PartType::group, system_.freeName(name)})};
+      return trimmed({.text = std::move(edited),
+                      .name = "duplicate " + name,
+                      .item = item_id_of({PartType::group, system_.freeName(name)})});
     });
   }
 
  private:
+  // Removes the settings that the change leaves without an effect, and says so.
+  TextChange trimmed(TextChange change) const {
+    ScenarioText source = system_.source();
+    source.text = std::move(change.text);
+    TrimmedText rest = without_idle_settings(std::move(source));
+    change.text = std::move(rest.text);
+    if (!rest.removed.empty())
+      change.note += fmt::format("{}Removed {}, which would have no effect.", change.note.empty() ? "" : " ",
+                                 fmt::join(rest.removed, ", "));
+    return change;
+  }
+
+  // A given value stays in the form, so that it can be removed there.
+  bool is_replaced_by_handlers(const gui::SettingField& field, const std::string& group) const {
+    if (!field.value.empty() || language::handler.find(field.path) == nullptr) return false;
+    if (!scenario_) scenario_ = load_scenario_text(system_.source(), {system_.variant(), {}});
+    if (!*scenario_) return false;
+    return !setting_has_effect(*system_of((*scenario_)->groups.front().values).find(group), field.path);
+  }
+
   Item item_of(const gui::ScenarioPart& part, const char* heading_of_type) const {
     Item item{item_id_of(part), heading_of_type, part.name};
     if (part.type != PartType::scenario) item.removal = part.type == PartType::link ? "Disconnect" : "Remove";
@@ -144,7 +182,7 @@ class EditableScenario final : public Editable {
       const auto apply = [this, choice, names_addition]() -> Changed {
         const EditedText edited = choice.apply(system_);
         if (!edited) return tl::unexpected(fmt::format("It does not fit here: {}.", edited.error()));
-        return TextChange{*edited, (names_addition ? "add " : "") + choice.text, choice.note, choice.begins};
+        return trimmed({*edited, (names_addition ? "add " : "") + choice.text, choice.note, choice.begins});
       };
       all.push_back({{choice.group, choice.target}, choice.text, apply, choice.node, choice.whyAlone});
     }
@@ -152,6 +190,7 @@ class EditableScenario final : public Editable {
   }
 
   const gui::SystemBuilder system_;
+  mutable std::optional<tl::expected<Scenario, Diagnostics>> scenario_;  // loaded on first use
   std::vector<gui::ScenarioPart> parts_;
   std::vector<Item> items_;  // one for each of parts_
 };

@@ -91,7 +91,8 @@ def visits(system: System, request: Request) -> Counter[str]:
 
 def scenario_text(system: System) -> str:
     user = {"kind": "client", "operation": "order", "arrivals": "constant rate=1/s", "calls": {"sa": {}}}
-    return json.dumps({"orrery": 1, "title": "Cycles", "run_for": "1900ms", "call_defaults": {"timeout": "1s"},
+    return json.dumps({"orrery": 1, "x-generated": True,
+                       "title": "Cycles", "run_for": "1900ms", "call_defaults": {"timeout": "1s"},
                        "system": {"user": user, **system}, "expect": [{"invariants": "all"}]}, indent=1)
 
 

@@ -36,6 +36,7 @@ faults: [{ during: 2s..6s, pause: reviews }]
 """
 BROKER = """orrery: 1
 title: A single replica loses unflushed messages
+x-generated: true
 run_for: 10s
 system:
   shop: { kind: publisher, publishes_to: bus, arrivals: constant rate=30/s, request_timeout: 500ms }

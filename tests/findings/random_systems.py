@@ -43,7 +43,8 @@ def steady_system(seed, utilisation=(0.1, 0.5)):
                           "calls": {"api": call(draw, latencies["api"])}}
     network = {"latency": "0.05ms", "stream": {"retransmit_after": "200ms", "retransmit_limit": "3s",
                                                "reset_after": "15s"}}
-    return {"orrery": 1, "title": "Random", "seed": seed, "run_for": f"{RUN_SECONDS}s", "network": network,
+    return {"orrery": 1, "x-generated": True,
+            "title": "Random", "seed": seed, "run_for": f"{RUN_SECONDS}s", "network": network,
             "system": system, "faults": []}
 
 

@@ -91,7 +91,7 @@ def supervised_system(seed: int) -> Tree:
                 caller["calls"] = {f"{name}-proxy": {"timeout": "3s", "balance": "own"}}
                 caller = system[f"{name}-proxy"] = {"kind": "ambassador", "beside": name,
                                                     "deployment": {"start_time": f"{random.randint(0, 8)}s"}}
-    return {"orrery": 1, "title": "A supervised system", "run_for": "45s", "system": system,
+    return {"orrery": 1, "x-generated": True, "title": "A supervised system", "run_for": "45s", "system": system,
             "faults": random_fault(random, struck)}
 
 

@@ -31,6 +31,9 @@ std::string servers(const Swarm& swarm, std::string_view transport) {
   // A lease is safe only where votes are refused while a leader is heard.
   const std::string_view check_quorum =
       reads == "lease" ? "true" : swarm.one_of("check_quorum", {kYesOrNo[0], kYesOrNo[1]});
+  const std::string_view snapshot_after = swarm.one_of("snapshot_after", {"0", "10", "100", "500"});
+  const std::string snapshot_retry =
+      fmt::format("    snapshot_retry: {}\n", swarm.one_of("snapshot_retry", {"200ms", "1s"}));
   return fmt::format(
       "  server:\n"
       "    kind: raft\n"
@@ -43,14 +46,14 @@ std::string servers(const Swarm& swarm, std::string_view transport) {
       "    check_quorum: {}\n"
       "    reads: {}\n"
       "    snapshot_after: {}\n"
-      "    snapshot_retry: {}\n"
+      "{}"
       "    batch: {{ entries: {}, bytes: {} }}\n"
       "    pipeline: {}\n"
       "    disk: {{ sync: {} }}\n",
       swarm.one_of("count", {"3", "5", "7"}), transport,
       swarm.one_of("election_timeout", {"150ms..300ms", "200ms..600ms", "100ms..400ms"}),
       swarm.one_of("heartbeat", {"20ms", "50ms"}), swarm.one_of("pre_vote", {kYesOrNo[0], kYesOrNo[1]}), check_quorum,
-      reads, swarm.one_of("snapshot_after", {"0", "10", "100", "500"}), swarm.one_of("snapshot_retry", {"200ms", "1s"}),
+      reads, snapshot_after, snapshot_after == "0" ? std::string() : snapshot_retry,
       swarm.one_of("batch.entries", {"1", "8", "1024"}), swarm.one_of("batch.bytes", {"300B", "1MiB"}),
       swarm.one_of("pipeline", {"4", "16", "256"}),
       swarm.one_of("disk.sync", {"0ms", "uniform 1ms..3ms", "exponential mean=5ms", "uniform 1ms..20ms"}));

@@ -66,10 +66,10 @@ class FinalDataTest(ProgramTest):
         self.assertEqual(self.sql(file, "SELECT figure FROM results WHERE seed = 1"), [(1,)])
         self.assertIn("another order", self.sql(file, "SELECT why FROM runs WHERE seed = 1")[0][0])
 
-    def test_dual_writes_without_a_migration_cause_a_warning(self):
+    def test_dual_writes_without_a_migration_are_refused(self):
         lines = (DESIGNS / "migration-ends-older.yaml").read_text().splitlines(keepends=True)
         file = self.write("alone.yaml", "".join(line for line in lines if "migration," not in line))
-        self.assertIn("'dual_writes' has no effect", self.orrery("validate", file).stderr)
+        self.assertIn("'dual_writes' has no effect", self.orrery("validate", file, codes=(2,)).stderr)
         self.assertEqual(self.orrery("validate", DESIGNS / "migration-ends-older.yaml").stderr, "")
 
     def test_effects_count_by_their_origin(self):

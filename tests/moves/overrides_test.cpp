@@ -12,6 +12,7 @@
 #include "run/run.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/idle_removal.h"
 #include "scenario/library.h"
 #include "support/suite.h"
 #include "text/json.h"
@@ -101,9 +102,15 @@ void check_random_overrides(const ScenarioText& source, std::mt19937& random) {
   ScenarioText edited = source;
   edited.text = *text;
   const Scenario written = load_scenario_text(edited, {options.variant, {}}).value();
-  CHECK(std::ranges::count(*text, '#') >= std::ranges::count(source.text, '#'));
+  // A setting that the overrides leave without an effect goes, with its comment.
+  YamlNode flat = tree_of(wanted);
+  for (const std::string_view key : {"variants", "knobs", "expect", "result", "show"}) erase(flat, key);
+  ScenarioText flattened = source;
+  flattened.text = document_yaml(flat);
+  const bool keeps_all = idle_places(flattened).empty();
+  if (keeps_all) CHECK(std::ranges::count(*text, '#') >= std::ranges::count(source.text, '#'));
   // New defaults make a policy that is switched off keep its `none`, which tree_of() does not show.
-  if (std::ranges::count(options.overrides, kDefaultAttempts, &Overrides::value_type::first) == 0)
+  if (keeps_all && std::ranges::count(options.overrides, kDefaultAttempts, &Overrides::value_type::first) == 0)
     CHECK(is_same_tree(*child(tree_of(written), "system"), *child(tree_of(wanted), "system"), {"system"}));
   CHECK(std::ranges::equal(written.faults, wanted.faults, {}, &Fault::id, &Fault::id));
   CHECK(early_fingerprint(written) == early_fingerprint(wanted));
@@ -127,6 +134,12 @@ TEST_CASE("a redirected call keeps its comments, its knob, its variants and its 
   after = with_each(after, "knobs:", "  proxy: { kind: ambassador, calls: { db: { timeout: 50ms } } }\nknobs:");
   CHECK(overridden(before, kThroughProxy) == after);
   CHECK(overridden(with_each(before, "\n", "\r\n"), kThroughProxy) == with_each(after, "\n", "\r\n"));
+}
+
+TEST_CASE("a setting that an override leaves without an effect is removed") {
+  const std::string codel = with_each(kCommented, "db: { kind: service }",
+                                      "db: { kind: service, queue: { discipline: codel, target: 9ms } }");
+  CHECK(overridden(codel, {{"system.db.queue.discipline", "lifo"}}) == with_each(codel, "codel, target: 9ms", "lifo"));
 }
 
 TEST_CASE("a replaced map is edited only where it differs") {

@@ -55,7 +55,7 @@ class Builder:
         self.draw = Random(f"system {seed}")
         self.has_clients = seed % 3 != 0
         self.retries = self.chance(0.75)
-        self.system = System({"orrery": 1, "title": f"Mixed system {seed}", "seed": seed,
+        self.system = System({"orrery": 1, "x-generated": True, "title": f"Mixed system {seed}", "seed": seed,
                               "run_for": f"{RUN_SECONDS}s", "system": {}, "faults": []})
 
     def chance(self, probability: float) -> bool:

@@ -62,7 +62,7 @@ def draw(seed):
                       "arrivals": pick(["constant rate=40/s", "poisson rate=40/s"]),
                       "keys": f"uniform items={pick([2, 10])}", "mix": {"get": "50%", "put": "50%"}}
     metrics = [(name, "user") for name in [*FIGURES, "max staleness"]] + [("out_of_order", "reader")]
-    return {"orrery": 1, "title": "Order", "run_for": "4s", "system": system, "faults": faults,
+    return {"orrery": 1, "x-generated": True, "title": "Order", "run_for": "4s", "system": system, "faults": faults,
             "result": " ".join(f"{{{name} of {group}}}" for name, group in metrics if group in system)}
 
 

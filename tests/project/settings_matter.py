@@ -142,15 +142,15 @@ class SettingsMatter(ProgramTest):
         self.assertEqual(set(known), set(settings()) - set(NEVER_USED))
         self.assertEqual([key for key, row in suite.sweep(known.items(), 80) if not changes_run(*key, *row)], [])
 
-    def test_a_setting_that_its_kind_never_uses_gets_a_warning(self):
+    def test_a_setting_that_its_kind_never_uses_is_refused(self):
         for (kind, path), scenario in NEVER_USED.items():
             text = re.sub(rf"kind: {kind}\b(,?)", lambda found, path=path: (
                 f"{found[0]} {path}: 5B," if found[1] else f"{found[0]}\n    {path}: 5"), (ROOT / scenario).read_text())
             self.assertIn(f"'{path}' has no effect in a {kind}",
-                          self.orrery("validate", self.write("a.yaml", text)).stderr)
+                          self.orrery("validate", self.write("a.yaml", text), codes=(2,)).stderr)
 
     @suite.long
-    def test_an_idle_setting_gets_a_warning_unless_a_variant_uses_it(self):
+    def test_an_idle_setting_is_refused_unless_a_variant_uses_it(self):
         head = ("orrery: 1\ntitle: Idle\nrun_for: 1s\nsystem:\n  user: { kind: client, mix: { put: 100% }, "
                 "calls: { server: { timeout: 1s } } }\n  server: ")
         for group, needs, cure in (
@@ -161,8 +161,8 @@ class SettingsMatter(ProgramTest):
                 ("kind: database, failover: { after: 1s }", "a count above 1", "count: 2")):
             with self.subTest(group=group):
                 text = f"{head}{{ {group} }}\n"
-                self.assertRegex(self.orrery("validate", self.write("a.yaml", text)).stderr,
-                                 rf"a\.yaml:6:\d+: warning: '[\w.]+' has no effect without {needs}")
+                self.assertRegex(self.orrery("validate", self.write("a.yaml", text), codes=(2,)).stderr,
+                                 rf"a\.yaml:6:\d+: error: '[\w.]+' has no effect without {needs}")
                 text += f"variants: [{{ id: one }}, {{ id: other, set: {{ system.server.{cure} }} }}]\n"
                 self.assertNotIn("warning", self.orrery("validate", self.write("a.yaml", text)).stderr)
 

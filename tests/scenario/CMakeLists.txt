@@ -5,5 +5,6 @@ orrery_tests(scenario
           value_marks_test.cpp yaml_edit_test.cpp yaml_tree_test.cpp yaml_writer_test.cpp json_edit_test.cpp
   LINKS orrery_scenario nlohmann_json::nlohmann_json yaml-cpp)
 orrery_python_test("scenario: own words" own_words_test.py)
+orrery_python_test("scenario: idle settings" idle_settings_test.py)
 orrery_python_test("scenario: labels" labels_test.py)
 orrery_python_test("scenario: percentiles" percentiles_test.py)

@@ -129,12 +129,12 @@ TEST_CASE("a fault that can affect none of its targets has a warning with the re
   };
   CHECK(warnings("stall: shop") ==
         Texts{"'stall' has no effect: 'shop' (service) has no data, and so does not use its disk"});
-  for (const char* fault :
-       {"skew: server, by: 1s", "skew: store, by: 1s", "slow: shop, what: cpu, factor: 2", "slow: server, factor: 0.5",
-        "duplicate: shop -> store, probability: 5%", "rolling-restart: server, grace: 1s"}) {
+  for (const char* fault : {"skew: server, by: 1s", "skew: store, by: 1s", "slow: shop, what: cpu, factor: 2",
+                            "slow: server, factor: 0.5", "duplicate: shop -> store, probability: 5%"}) {
     INFO(fault);
     CHECK(warnings(fault).size() == 1);
   }
+  CHECK_FALSE(try_load(kHead + kServers + "faults: [{ at: 1s, rolling-restart: server, grace: 1s }]\n"));
   for (const char* fault : {"stall: store", "stall: shop and store", "slow: server, factor: 2", "outage: server"}) {
     INFO(fault);
     CHECK(warnings(fault).empty());

@@ -7,6 +7,7 @@
 #include "screens/editable_scenario.h"
 #include "screens/small_challenge.h"
 #include "support/locations.h"
+#include "text/quoted.h"
 
 namespace orrery::screens {
 namespace {
@@ -48,6 +49,43 @@ struct EditorDesk {
   Editor editor;
   std::optional<TextChange> change;
 };
+
+TEST_CASE("the form of a service has the times of its handlers in place of one that they all override") {
+  EditorDesk desk{std::string(kShop) + R"(  mysql:
+    kind: service
+    handles: { SELECT a.b: { service_time: 303ms } }
+)"};
+  desk.editor.open("group/mysql");
+  CHECK_FALSE(desk.shows("field/service_time"));
+  CHECK(desk.shows("field/error_rate"));
+  const std::string id = "field/handles." + path_key_text("SELECT a.b") + ".service_time";
+  CHECK(desk.part(id).text == "Service time of SELECT a.b");
+  CHECK(desk.part(id).field->value == "303ms");
+  desk.editor.enter(id, "2 s", false);
+  REQUIRE(desk.has_changed());
+  CHECK_THAT(desk.text(), Catch::Contains("SELECT a.b: { service_time: 2 s }"));
+  desk.editor.enter(id, "", false);
+  REQUIRE(desk.has_changed());
+  CHECK(desk.shows("field/service_time"));
+}
+
+TEST_CASE("a form refuses a setting without an effect, and removes one that loses its effect") {
+  EditorDesk desk{kShop};
+  desk.editor.open("group/web");
+  desk.editor.act("more-settings");
+  for (const bool insists : {false, true}) {
+    desk.editor.enter("field/queue.target", "9ms", insists);
+    CHECK_FALSE(desk.has_changed());
+    CHECK_THAT(desk.part("error/queue.target").text,
+               Catch::Contains("has no effect without 'queue.discipline: codel'"));
+  }
+  for (const auto& [path, value] : {std::pair("discipline", "codel"), {"target", "9ms"}, {"discipline", "lifo"}}) {
+    desk.editor.enter(std::string("field/queue.") + path, value, false);
+    REQUIRE(desk.has_changed());
+  }
+  CHECK_THAT(desk.text(), !Catch::Contains("target"));
+  CHECK(desk.change->note == "Removed system.web.queue.target, which would have no effect.");
+}
 
 TEST_CASE("a click on a group adds it to an empty stage, and otherwise lists its places") {
   EditorDesk desk{std::string(gui::kEmptySystem)};

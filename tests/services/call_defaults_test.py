@@ -43,7 +43,7 @@ def scenario(calls: dict[tuple[str, str], Map], **more: Any) -> str:
     system["user"] = {"kind": "client", "arrivals": "poisson rate=100/s"}
     for (caller, target), policies in calls.items():
         system[caller].setdefault("calls", {})[target] = policies
-    whole = {"orrery": 1, "title": "Random", "run_for": "1s", "system": system, **more}
+    whole = {"orrery": 1, "x-generated": True, "title": "Random", "run_for": "1s", "system": system, **more}
     return json.dumps(whole).replace('"none"', "none")
 
 
@@ -98,10 +98,11 @@ class CallDefaults(ProgramTest):
             self.assertEqual(errors.count("a.yaml:4:"), 1, errors)
             self.assertIn(f"a.yaml:4:{DEFAULTS.index(right) + 1}: error:", errors)
 
-    def test_a_default_that_no_call_takes_gets_a_warning(self) -> None:
+    def test_a_default_that_no_call_takes_is_an_error(self) -> None:
         self.assertEqual(self.orrery("validate", self.write("a.yaml", TEXT)).stderr, "")
-        self.assertIn("a.yaml:4:27: warning: this default has no effect",
-                      self.orrery("validate", self.write("a.yaml", TEXT.replace("{}", "{ timeout: 1s }"))).stderr)
+        self.assertIn("a.yaml:4:27: error: this default has no effect",
+                      self.orrery("validate", self.write("a.yaml", TEXT.replace("{}", "{ timeout: 1s }")),
+                                  codes=(2,)).stderr)
 
 
 if __name__ == "__main__":

@@ -71,7 +71,7 @@ def predict_refusals(log: list[Any], limit: int, pool: int) -> set[int]:
 class ConnectionLimit(ProgramTest):
     def scenario(self, system: Map, faults: list[Map]) -> str:
         return str(self.write("test.yaml", json.dumps(
-            {"orrery": 1, "title": "Test", "run_for": "6s", "system": system, "faults": faults,
+            {"orrery": 1, "x-generated": True, "title": "Test", "run_for": "6s", "system": system, "faults": faults,
              "expect": [{"invariants": "all"}]})))
 
     def log(self, system: Map, faults: list[Map]) -> list[Any]:

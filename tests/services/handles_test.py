@@ -79,7 +79,7 @@ def calls(*targets, timeout="1s"):
 
 class HandlesTest(ProgramTest):
     def scenario(self, system, *figures, length="4s", **rest):
-        text = {"orrery": 1, "title": "Test", "run_for": length, "system": system, **rest}
+        text = {"orrery": 1, "x-generated": True, "title": "Test", "run_for": length, "system": system, **rest}
         if figures:
             text["result"] = " ".join(f"{{{figure}}}" for figure in figures)
         return self.write("test.yaml", json.dumps(text, indent=1))

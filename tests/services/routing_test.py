@@ -47,7 +47,8 @@ def random_call(rng: random.Random) -> Map:
 class RoutingTest(ProgramTest):
     def scenario(self, system: Map, **rest: Any) -> str:
         return str(self.write("test.yaml", json.dumps(
-            {"orrery": 1, "title": "Test", "run_for": "6s", "system": system, "expect": [{"invariants": "all"}],
+            {"orrery": 1, "x-generated": True,
+             "title": "Test", "run_for": "6s", "system": system, "expect": [{"invariants": "all"}],
              **rest})))
 
     def events(self, system: Map, codes: tuple[int, ...] = (0,), **rest: Any) -> list[Event]:

@@ -79,6 +79,7 @@ class StepsTest(ProgramTest):
         system = system_of(["a", {"error_rate": "50%"}], "500/s", a=LEAF)
         system["app"]["error_rate"] = "100%"
         system["app"]["handles"]["put"]["error_rate"] = "20%"
+        system["app"]["handles"]["other"] = {}
         success, sent, called = self.figures(system, "success_rate of user", "requests of app", "requests of a")
         self.assertAlmostEqual(called / sent, 0.8, delta=0.025)
         self.assertAlmostEqual(success, 0.4, delta=0.025)

@@ -104,7 +104,7 @@ class RolloutTest(ProgramTest):
     def test_a_probe_that_runs_a_handler_stops_a_failing_version(self) -> None:
         probe = {"deployment": {"readinessProbe": {"httpGet": {"path": "/request"}}}}
         for version, successes in (None, 0), (probe, 1):
-            scenario = scenario_with(update(1, version, id="it"), web={"handles": {"request": {"service_time": "1ms"}}})
+            scenario = scenario_with(update(1, version, id="it"), web={"handles": {"request": {}}})
             self.simulate(scenario, "--set", "faults.it.set.error_rate=100%")
             self.assertEqual(self.successes(6), successes)
 

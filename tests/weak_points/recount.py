@@ -38,7 +38,7 @@ def random_system(seed: int) -> dict:
                           "calls": {"front": call([500, 1000, 3000])}}
     system["front"] = {"kind": "service", "count": draw.randint(1, 2), "workers": draw.choice([3, 8, 50]),
                        "calls": {name: call([200, 800]) for name in backends}, "handles": handles}
-    return {"orrery": 1, "title": "Random", "seed": seed, "run_for": "10s", "system": system}
+    return {"orrery": 1, "x-generated": True, "title": "Random", "seed": seed, "run_for": "10s", "system": system}
 
 
 def need_of(system: dict, client: str, cell: dict) -> str:

@@ -16,6 +16,7 @@
 #include "scenario/expectations/multiple.h"
 #include "scenario/faults/fault_plan.h"
 #include "scenario/faults/read_faults.h"
+#include "scenario/idle_removal.h"
 #include "scenario/language/language.h"
 #include "scenario/language/settings.h"
 #include "scenario/read_choices.h"
@@ -78,20 +79,29 @@ void accept_harm(Draft& draft, const HarmName& harm) {
   put_accepted(draft, names);
 }
 
-}  // namespace
-
-ScenarioText Draft::text() const {
-  YamlNode whole = root;
+ScenarioText untrimmed_text(const Draft& draft) {
+  YamlNode whole = draft.root;
   if (duration_at(whole, "warm_up") >= duration_at(whole, "run_for")) erase(whole, "warm_up");
-  put_list(whole, "faults", faults);
-  put_list(whole, "expect", expectations);
-  ScenarioText out = origin;
+  put_list(whole, "faults", draft.faults);
+  put_list(whole, "expect", draft.expectations);
+  ScenarioText out = draft.origin;
   out.text = document_yaml(whole);
   return out;
 }
 
+}  // namespace
+
+// A setting can have been for another variant, or for a part that shrinking has removed.
+ScenarioText Draft::text() const {
+  ScenarioText out = untrimmed_text(*this);
+  out.text = without_idle_settings(out).text;
+  return out;
+}
+
 tl::expected<Scenario, std::string> Draft::load(const Prepare& prepare) const {
-  auto scenario = load_scenario_text(text());
+  // Trimming costs a further load, and few drafts need it.
+  auto scenario = load_scenario_text(untrimmed_text(*this));
+  if (!scenario) scenario = load_scenario_text(text());
   if (!scenario) return tl::unexpected(scenario.error().str());
   if (prepare) prepare(*scenario);
   return *std::move(scenario);

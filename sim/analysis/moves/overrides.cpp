@@ -11,6 +11,7 @@
 #include "scenario/document/value_marks.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/idle_removal.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/settings.h"
 #include "text/json.h"
@@ -259,6 +260,7 @@ EditedText with_overrides(const ScenarioText& source, const LoadOptions& options
       if (!text) continue;
       ScenarioText edited = source;
       edited.text = with_confirmations(*text, options.overrides);
+      edited.text = without_idle_settings(edited).text;
       text = text_if_valid(edited, {options.variant, {}});
       if (text) return text;
     }

@@ -7,6 +7,7 @@
 
 #include "kit/node_kind.h"
 #include "services/deployment/autoscale_settings.h"
+#include "text/quoted.h"
 #include "text/words.h"
 
 namespace orrery {
@@ -18,6 +19,40 @@ std::string need_text(std::string_view need) {
   if (need.starts_with("a caller with ") || need.starts_with("a process with ")) return std::string(need);
   if (need.starts_with("a ")) return fmt::format("a group of kind {} that controls this one", need.substr(2));
   return fmt::format("'{}'", fmt::join(parts_between(need, "|"), "' or '"));
+}
+
+// The paths whose values decide whether the group meets the need.
+std::vector<std::string> paths_of_need(const GroupSpec& group, std::string_view need) {
+  const auto own = [&](std::string_view path) { return fmt::format("system.{}.{}", group.name, path); };
+  const std::string_view last = need.substr(need.rfind(' ') + 1);
+  if (need.starts_with("a handler without ")) return {own(fmt::format("handles.*.{}", last)), own("data")};
+  if (need.starts_with("a caller with ")) return {fmt::format("system.*.{}", last), "system.*.calls", "system.*.like"};
+  if (need.starts_with("a ")) return {"system"};
+  if (need == "instances") return {"system.*.count", own("deployment"), own("beside")};
+  if (need == "replicas") return {own("replication_factor")};
+  return {own(need.substr(0, need.find(':')))};
+}
+
+// `problem` is empty if the setting has an effect. `needs` is as in SettingCondition.
+ConditionalSetting conditional_at(const YamlEntry& entry, const GroupSpec& group, std::string problem,
+                                  std::string_view needs) {
+  // A preset's own names can stand for any setting.
+  const bool has_preset = group.values.has("like") && group.values.text("like") != "none";
+  ConditionalSetting setting{
+      entry.key_place, std::move(problem), {fmt::format("system.{}{}", group.name, has_preset ? "" : ".kind")}};
+  for (const std::string_view need : parts_between(needs, " or "))
+    if (!need.empty()) std::ranges::move(paths_of_need(group, need), std::back_inserter(setting.needs));
+  return setting;
+}
+
+std::string problem_text(const GroupSpec& group, std::string_view path, std::string_view needs) {
+  if (needs.empty()) return fmt::format("'{}' has no effect in a {}", path, group.kind->name);
+  if (needs.starts_with("a handler without "))
+    return fmt::format("'{0}' has no effect: every handler of '{1}' sets its own; change 'system.{1}.handles.{2}.{0}'",
+                       path, group.name, path_key_text(group.handlers.front().name.text()));
+  std::vector<std::string> texts;
+  for (const std::string_view need : parts_between(needs, " or ")) texts.push_back(need_text(need));
+  return fmt::format("'{}' has no effect without {}", path, fmt::join(texts, " or "));
 }
 
 const YamlEntry* entry_at(const YamlNode& map, std::string_view path) {
@@ -37,11 +72,12 @@ void check_drop_expired(LoadContext& load, const YamlNode& written, const GroupS
       is_told = is_told || !link.call->policies.has("propagate_deadline") ||
                 link.call->policies.boolean("propagate_deadline");
     }
-  load.conditional.emplace_back(
-      drops->key_place,
-      is_told || !is_called
-          ? ""
-          : "'queue.drop_expired' has no effect: every call to this group has propagate_deadline: false");
+  load.conditional.push_back(
+      {drops->key_place,
+       is_told || !is_called
+           ? ""
+           : "'queue.drop_expired' has no effect: every call to this group has propagate_deadline: false",
+       {"system.*.calls.*.propagate_deadline", "call_defaults.propagate_deadline"}});
 }
 
 // Whether the autoscaler of the group's pods compares the group's use with its request.
@@ -55,6 +91,7 @@ bool is_request_read(const GroupSpec& group, deployment::ScalingTarget::Metric m
          std::ranges::count(deployment::measured_groups(*scaled, metric), &group) > 0;
 }
 
+// Real pods have requests for their scheduling, so an idle one is tolerated.
 void check_requests(LoadContext& load, const YamlNode& written, const GroupSpec& group) {
   using deployment::ScalingTarget;
   const YamlEntry* section = written.find("deployment");
@@ -64,21 +101,26 @@ void check_requests(LoadContext& load, const YamlNode& written, const GroupSpec&
     const std::string path = fmt::format("deployment.resources.requests.{}", name);
     const bool is_read = is_request_read(group, metric);
     if (const YamlEntry* entry = entry_at(written, path); entry != nullptr && group.values.has(path))
-      load.conditional.emplace_back(
-          entry->key_place,
-          is_read ? "" : fmt::format("'{}' has no effect without 'deployment.autoscale.{}'", path, name));
+      load.conditional.push_back(
+          {entry->key_place,
+           is_read ? "" : fmt::format("'{}' has no effect without 'deployment.autoscale.{}'", path, name),
+           {},
+           true});
     else if (is_read && deployment::requested_amount(group.values, metric) == 0)
-      load.conditional.emplace_back(
-          section->key_place,
-          fmt::format("the autoscaler of '{}' cannot scale by {}, because this group lacks '{}', as in Kubernetes",
-                      group.beside.empty() ? group.name : group.beside, name, path));
+      load.conditional.push_back(
+          {section->key_place,
+           fmt::format("the autoscaler of '{}' cannot scale by {}, because this group lacks '{}', as in Kubernetes",
+                       group.beside.empty() ? group.name : group.beside, name, path),
+           {},
+           true});
     // The default target counts too, so no SettingCondition can say this.
     const std::string of = fmt::format("deployment.autoscale.{}_of", name);
     if (const YamlEntry* entry = entry_at(written, of); entry != nullptr && !entry->value.is_none()) {
       const std::vector<ScalingTarget> targets = deployment::read_autoscale_settings(group.values).targets;
       const bool has_target = std::ranges::count(targets, metric, &ScalingTarget::metric) > 0;
-      load.conditional.emplace_back(
-          entry->key_place, has_target ? "" : fmt::format("'{}' has no effect without a target for {}", of, name));
+      load.conditional.push_back(conditional_at(
+          *entry, group, has_target ? "" : fmt::format("'{}' has no effect without a target for {}", of, name),
+          "deployment"));
     }
   }
 }
@@ -86,20 +128,23 @@ void check_requests(LoadContext& load, const YamlNode& written, const GroupSpec&
 void check_unlimited_queue(LoadContext& load, const YamlNode& written, const GroupSpec& group) {
   const YamlEntry* queue = written.find("queue");
   if (queue == nullptr || !queue->value.is_map() || !group.values.has("workers")) return;
-  load.conditional.emplace_back(queue->key_place, is_unlimited(group.values.integer("workers"))
-                                                      ? "'queue' has no effect with 'workers: unlimited'"
-                                                      : "");
+  const bool is_idle = is_unlimited(group.values.integer("workers"));
+  load.conditional.push_back(
+      conditional_at(*queue, group, is_idle ? "'queue' has no effect with 'workers: unlimited'" : "", "workers"));
 }
 
 void check_pool_sizes(LoadContext& load, const YamlNode& written, const GroupSpec& group) {
   for (const Link& link : group.links) {
     const YamlEntry* entry = entry_at(written, fmt::format("calls.{}.pool_size", link.to->name));
     if (entry == nullptr || entry->value.is_none() || entry->value.text == "0") continue;
-    std::string& warning = load.conditional.emplace_back(entry->key_place, "").second;
-    if (meets_needs(group, "connection_pool or tls"))
-      warning = "'pool_size' has no effect with 'connection_pool' or 'tls', which open connections on demand";
+    ConditionalSetting& setting =
+        load.conditional.emplace_back(conditional_at(*entry, group, "", "connection_pool or tls"));
+    // Without a pool it still separates the connections.
+    setting.is_tolerated = !meets_needs(group, "connection_pool or tls");
+    if (!setting.is_tolerated)
+      setting.problem = "'pool_size' has no effect with 'connection_pool' or 'tls', which open connections on demand";
     else if (!link.to->values.has("max_connections"))
-      warning = fmt::format(
+      setting.problem = fmt::format(
           "the value of 'pool_size' has no effect without 'max_connections' at {}; 0 also gives each concurrent "
           "request its own connection",
           link.to->name);
@@ -112,7 +157,7 @@ void find_idle_autoscaler(LoadContext& load, const YamlNode& root, const GroupSp
   const YamlEntry* written = entry_at(root, fmt::format("system.{}.deployment.autoscale", group.name));
   if (written == nullptr || !deployment::is_autoscaled(group.values)) return;
   const Duration first = deployment::read_autoscale_settings(group.values).first_decision();
-  std::string& warning = load.conditional.emplace_back(written->key_place, "").second;
+  std::string& warning = load.conditional.emplace_back(ConditionalSetting{written->key_place, "", {}, true}).problem;
   if (first >= run_for)
     warning = fmt::format(
         "the run ends before the autoscaler's first decision at {}; lengthen 'run_for' or shorten "
@@ -127,22 +172,25 @@ void find_idle_settings(LoadContext& load, const YamlNode& written, const GroupS
   check_unlimited_queue(load, written, group);
   const std::size_t first = load.conditional.size();
   for (const SettingCondition& condition : group.kind->conditions) {
-    const std::vector<std::string_view> needs = parts_between(condition.needs, " or ");
     const bool is_met = meets_needs(group, condition.needs);
     for (const std::string_view path : words(condition.settings)) {
       const YamlEntry* entry = entry_at(written, path);
       if (entry == nullptr || entry->value.is_none()) continue;
       if (const YamlEntry* like = written.find("like"); like != nullptr && like->value.place == entry->key_place)
         continue;
-      auto known = std::find_if(load.conditional.begin() + static_cast<std::ptrdiff_t>(first), load.conditional.end(),
-                                [&](const auto& one) { return one.first == entry->key_place; });
-      std::string& warning =
-          (known != load.conditional.end() ? *known : load.conditional.emplace_back(entry->key_place, "")).second;
-      if (is_met || !warning.empty()) continue;
-      std::vector<std::string> texts(needs.size());
-      std::ranges::transform(needs, texts.begin(), need_text);
-      warning = condition.needs.empty() ? fmt::format("'{}' has no effect in a {}", path, group.kind->name)
-                                        : fmt::format("'{}' has no effect without {}", path, fmt::join(texts, " or "));
+      // A setting with several conditions has one entry, with the first that it misses.
+      auto known = std::find_if(
+          load.conditional.begin() + static_cast<std::ptrdiff_t>(first), load.conditional.end(),
+          [&](const ConditionalSetting& one) { return one.place == entry->key_place && one.name == path; });
+      ConditionalSetting& setting =
+          known != load.conditional.end()
+              ? *known
+              : load.conditional.emplace_back(ConditionalSetting{.place = entry->key_place, .name = path});
+      if (is_met || !setting.problem.empty()) continue;
+      setting = conditional_at(*entry, group, problem_text(group, path, condition.needs), condition.needs);
+      setting.name = path;
+      // Real pods have limits, whether or not the scenario models their use.
+      setting.is_tolerated = path.starts_with("deployment.resources.limits.");
     }
   }
 }

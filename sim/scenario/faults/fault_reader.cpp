@@ -378,8 +378,11 @@ void FaultReader::read_set_for(const YamlNode& set, const Group& target) {
 
 void FaultReader::check_life_cycle() {
   const YamlEntry* grace = item_.find("grace");
-  if (grace != nullptr && fault_.options.declared().find("how") != nullptr && fault_.options.word("how") != "stop")
-    load_.reporter.warning(grace->key_place, "'grace' has no effect without 'how: stop'");
+  if (grace != nullptr && fault_.options.declared().find("how") != nullptr)
+    load_.conditional.push_back(
+        {grace->key_place,
+         fault_.options.word("how") == "stop" ? "" : "'grace' has no effect without 'how: stop'",
+         {"faults.*.how"}});
   if (fault_.verb->name != kStartVerb) return;
   if (fields_->has("every"))
     load_.reporter.error(fields_->place_of("every"), "a node starts only once: write 'at' instead of 'every'");

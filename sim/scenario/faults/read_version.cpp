@@ -87,6 +87,8 @@ class VersionReader {
       one.text += " (in the new version)";
       load_.reporter.add(std::move(one));
     }
+    // A new version's error rate also raises those of its handlers.
+    std::erase_if(load.conditional, [](const ConditionalSetting& one) { return one.name == "error_rate"; });
     load_.conditional.insert(load_.conditional.end(), load.conditional.begin(), load.conditional.end());
     for (const auto& input : load.inputs)
       if (std::ranges::none_of(load_.inputs, [&](const auto& known) { return known.first == input.first; }))

@@ -180,7 +180,11 @@ class PresetWriter {
         warning = condition.is_met(product_)
                       ? ""
                       : fmt::format("'{}' has no effect {} {}", setting.name, condition.preposition, condition.needs);
-    if (warning) load_.conditional.emplace_back(given_.at(setting.name).key_place, *warning);
+    if (!given_.contains(setting.name)) return;
+    // The product accepts such a setting and ignores it, so the model does too.
+    load_.product_settings.push_back(given_.at(setting.name).key_place);
+    load_.product_settings.push_back(given_.at(setting.name).value.place);
+    if (warning) load_.conditional.push_back({given_.at(setting.name).key_place, *warning});
     if (warning.value_or("").empty()) return;
     given_.erase(setting.name);
     product_.given.erase(setting.name);

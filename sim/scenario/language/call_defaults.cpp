@@ -35,11 +35,13 @@ void inherit(LoadContext& load, const YamlNode& group, const YamlNode& defaults,
     if (is_added) own.entries.push_back(entry);
     YamlEntry* merged = is_policy ? own.find(entry.key) : nullptr;
     if (merged == nullptr || !merged->value.is_map()) {
-      load.conditional.emplace_back(
-          entry.value.place, is_added ? "" : "this default has no effect: each call sets its own or does not take it");
+      load.conditional.push_back(
+          {entry.value.place,
+           is_added ? "" : "this default has no effect: each call sets its own or does not take it",
+           {"system.*.calls.*." + path, "system.*.kind", "system.*.like"}});
       continue;
     }
-    load.conditional.emplace_back(entry.value.place, "");
+    load.conditional.push_back({entry.value.place});
     if (is_added) merged->value.entries.clear();
     inherit(load, group, entry.value, merged->value, path + ".");
   }

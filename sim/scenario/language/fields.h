@@ -28,6 +28,15 @@ struct UnmodelledSetting {
   bool is_neutral = false;   // its value equals what the model does, so `left_out` need not list it
 };
 
+// A setting that has an effect only together with others. checks/idle_report.h judges it over all variants.
+struct ConditionalSetting {
+  Place place;
+  std::string problem = {};             // why it has no effect in this variant; empty if it has one
+  std::vector<std::string> needs = {};  // the paths that decide that; the key `*` matches any
+  bool is_tolerated = false;            // the problem is only a warning
+  std::string_view name = {};  // tells apart a section and a key in it, which have one place if one change adds both
+};
+
 // What every part of a load needs.
 struct LoadContext {
   Reporter& reporter;
@@ -35,8 +44,8 @@ struct LoadContext {
   bool is_changed = false;                                 // by --set
   const std::vector<ReadVariant>* variants = nullptr;      // where they were read before
   std::vector<std::pair<Place, InputReport>> inputs = {};  // the files of arrivals and samples that were read
-  // Settings that depend on another, each with a warning if it has no effect in this variant.
-  std::vector<std::pair<Place, std::string>> conditional = {};
+  std::vector<ConditionalSetting> conditional = {};
+  std::vector<Place> product_settings = {};      // of the keys that have a product's own names
   std::vector<std::string> handled_labels = {};  // keys under `handles` that are not plain names
   std::vector<UnmodelledSetting> unmodelled = {};
   bool is_stored = false;  // by an earlier version; see stored_settings.h

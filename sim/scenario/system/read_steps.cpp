@@ -33,7 +33,9 @@ class StepsReader {
       load_.reporter.error(entry.key_place,
                            fmt::format("{} can make more than {} calls for one request", what, kCallsMax));
     if (!fields.has("undo_on")) return handler;
-    if (!has_undo_) load_.reporter.warning(fields.place_of("undo_on"), "'undo_on' has no effect: no step has 'undo'");
+    load_.conditional.push_back({fields.place_of("undo_on"),
+                                 has_undo_ ? "" : "'undo_on' has no effect: no step has 'undo'",
+                                 {fmt::format("system.{}.handles.*.steps", group_.name)}});
     handler.undoes_refusal = handler.undoes_failure = handler.undoes_timeout = false;
     for (const auto& [word, place] : fields.words("undo_on")) {
       bool* flag = word == "refusal"   ? &handler.undoes_refusal
@@ -50,6 +52,20 @@ class StepsReader {
   }
 
   bool is_used(const std::string& target) const { return used_.contains(target); }
+
+  // A call's `times` and `operation` are only the defaults of its steps.
+  void check_defaults_of(const YamlEntry& call) const {
+    for (const std::string_view key : {"times", "operation"}) {
+      const YamlEntry* given = call.value.find(key);
+      if (given == nullptr || given->value.is_none() || !is_used(call.key)) continue;
+      load_.conditional.push_back(
+          {given->key_place,
+           inherited_.contains({call.key, key})
+               ? ""
+               : fmt::format("'{}' has no effect: every step that calls '{}' sets its own", key, call.key),
+           {fmt::format("system.{}.handles.*.steps", group_.name)}});
+    }
+  }
 
  private:
   static constexpr std::int64_t kTimesMax = 1000, kCallsMax = 100'000;
@@ -70,12 +86,13 @@ class StepsReader {
     std::vector<Step> list;
     for (const YamlNode* item : fields.items(key))
       if (!item->is_none())
-        list.push_back(item->is_text() ? read_call(item->text, item->place) : read_step(*item, key == "one_of"));
+        list.push_back(item->is_text() ? read_call(item->text, item->place, nullptr)
+                                       : read_step(*item, key == "one_of"));
     return list;
   }
 
-  // The call's `times` is the default of its steps.
-  Step read_call(const std::string& target, Place place) {
+  // The call's `times` is the default of its steps. `own` has the step's keys, if it is a map.
+  Step read_call(const std::string& target, Place place, const Fields* own) {
     const auto calls = group_.values.calls();
     const auto call = std::ranges::find(calls, target, &Call::target);
     Step step{.type = Step::Type::call};
@@ -89,6 +106,8 @@ class StepsReader {
       return step;
     }
     used_.insert(target);
+    for (const std::string_view key : {"times", "operation"})
+      if (own == nullptr || !own->has(key)) inherited_.emplace(target, key);
     step.call = static_cast<std::size_t>(call - calls.begin());
     step.times_min = step.times_max = call->policies.integer("times");
     return step;
@@ -123,7 +142,7 @@ class StepsReader {
     if (fields.has("call")) {
       const auto target = fields.value<std::string>("call");
       if (!target) return {};
-      Step step = read_call(*target, fields.node("call")->place);
+      Step step = read_call(*target, fields.node("call")->place, &fields);
       read_request(fields, step);
       return step;
     }
@@ -223,6 +242,8 @@ class StepsReader {
   LoadContext& load_;
   const Group& group_;
   std::set<std::string> used_;
+  std::set<std::pair<std::string, std::string_view>>
+      inherited_;  // a target, and a key that some step takes from its call
   bool has_undo_ = false, is_compensating_ = false, is_in_background_ = false;
 };
 
@@ -250,6 +271,7 @@ void read_steps(LoadContext& load, const Fields& fields, Group& group) {
           place,
           fmt::format("the steps give the order of the calls: remove 'when' from the call to '{}'", call.target));
   }
+  for (const YamlEntry* call : fields.entries("calls")) reader.check_defaults_of(*call);
   group.values.set_handlers(std::make_shared<const std::vector<steps::Handler>>(std::move(handlers)));
 }
 

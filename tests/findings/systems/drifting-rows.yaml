@@ -1,4 +1,5 @@
 orrery: 1
+x-generated: true
 title: Rows drift apart during pauses
 run_for: 18s
 network: { preset: lan, stream: { reset_after: 2s } }

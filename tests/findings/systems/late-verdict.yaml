@@ -1,4 +1,5 @@
 orrery: 1
+x-generated: true
 title: A violation is confirmed only when the cutover ends
 run_for: 18s
 network: { preset: lan, stream: { reset_after: 2s } }

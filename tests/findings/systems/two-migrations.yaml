@@ -1,4 +1,5 @@
 orrery: 1
+x-generated: true
 title: Two migrations with their own facades
 run_for: 18s
 network: { preset: lan, stream: { reset_after: 2s } }

@@ -175,6 +175,7 @@ class Builder:
     def make_scenario(self, title, run_ms, faults):
         writers = " and ".join(name for name in self.groups if name.startswith("writer"))
         return {
-            "orrery": 1, "title": f"Final read: {title}", "seed": self.seed, "run_for": f"{run_ms}ms",
+            "orrery": 1, "x-generated": True,
+            "title": f"Final read: {title}", "seed": self.seed, "run_for": f"{run_ms}ms",
             "network": {"preset": "lan", "stream": {"reset_after": "1s", "retransmit_limit": "400ms"}},
             "system": self.groups, "faults": faults + [{"at": f"{LOAD_MS + 10}ms", "stop": writers, "grace": "3s"}]}

@@ -51,7 +51,7 @@ class Configuration:
         self.repairs = dict.fromkeys(self.structure, 0)
         self.density = random.choice([0.03, 0.1, 0.2, 0.35])
         self.scenario = {
-            "orrery": 1, "title": f"Random configuration {self.seed}", "run_for": RUN_FOR,
+            "orrery": 1, "title": f"Random configuration {self.seed}", "run_for": RUN_FOR, "x-generated": True,
             "network": {"preset": "lan", "stream": {"reset_after": "2s"}},
             "system": {name: self.draw_group(name) for name in self.structure}}
         self.scenario.update(self.draw_faults(), expect=[{"invariants": "all"}])

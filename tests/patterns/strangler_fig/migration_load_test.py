@@ -57,7 +57,8 @@ def draws(count: int, quick: int) -> Iterator[tuple[int, random.Random]]:
 
 class MigrationLoad(ProgramTest):
     def simulate(self, system: System, seconds: int, *faults: System, codes: tuple[int, ...] = (0,)) -> str:
-        self.write("s.yaml", json.dumps({"orrery": 1, "title": "Migration", "run_for": f"{seconds}s", "system": system,
+        self.write("s.yaml", json.dumps({"orrery": 1, "x-generated": True,
+                                         "title": "Migration", "run_for": f"{seconds}s", "system": system,
                                          "faults": faults, "expect": [{"invariants": "all"}]}))
         (self.folder / "run.orrery").unlink(missing_ok=True)
         done = self.orrery("run", "s.yaml", "--trace", "run.orrery", codes=codes)
