@@ -24,7 +24,7 @@ orrery_unit(orrery_gui models .)
 orrery_unit(orrery_gui views "^(views|patterns)/")
 orrery_unit(orrery_gui editors "^views/(build|challenge|compare|editor|lesson|parts)/")
 target_include_directories(orrery_gui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(orrery_gui PUBLIC orrery_builder orrery_challenge orrery_editing orrery_lesson orrery_presentation orrery_reference orrery_screens Qt6::Widgets Qt6::Svg orrery_experiment PRIVATE orrery_export orrery_dispatch GIF::GIF)
+target_link_libraries(orrery_gui PUBLIC orrery_builder orrery_challenge orrery_editing orrery_lesson orrery_presentation orrery_reference orrery_screens Qt6::Widgets Qt6::Svg orrery_experiment PRIVATE orrery_exercise orrery_export orrery_dispatch GIF::GIF)
 
 # Linked as an object: nothing refers to a resource's initializer, so an archive would drop it.
 add_library(orrery_style OBJECT style/style.qrc)

@@ -12,6 +12,7 @@
 
 #include "commands/common/console.h"
 #include "commands/dispatch/standard_streams.h"
+#include "models/version_store.h"
 #include "output/temporary.h"
 #include "presenters/child_run.h"
 #include "screenshot.h"
@@ -87,6 +88,7 @@ int main(int argc, char** argv) {
   // It does not depend either on how the window was left.
   const QTemporaryDir settings;
   if (isPicture) QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, settings.path());
+  if (isPicture) setVersionFolder(settings.filePath(QStringLiteral("versions")));
   Look::instance().applyTo(application);
   installTextEquivalents();
   MainWindow window(ChildRun::programBesideThis());

@@ -1,9 +1,11 @@
 #include "presenters/challenge_session.h"
 
+#include <QFileInfo>
 #include <QJsonDocument>
 
 #include "models/qt_text.h"
 #include "models/save_file.h"
+#include "models/scenario_version.h"
 #include "screens/editable_design.h"
 #include "teaching/challenge/stage.h"
 
@@ -14,6 +16,7 @@ ChallengeSession::ChallengeSession(const QString& program, challenge::Challenge 
       work_(storedWork(task_)),
       design_(challenge::design_of(task_, work_.text.toStdString())),
       editable_(screens::editable_design(task_, design_)),
+      opened_(work_.text),
       stored_(work_.text),
       grader_(program) {
   constexpr int kTypingPauseMs = 600;
@@ -25,15 +28,46 @@ ChallengeSession::ChallengeSession(const QString& program, challenge::Challenge 
 
 ChallengeSession::~ChallengeSession() {
   const QSignalBlocker silence(this);
+  leave();
+}
+
+void ChallengeSession::leave() {
   finishTyping();
+  if (work_.text != opened_) succeeds(keep(work_.text, tr("When you left")));
+}
+
+QString ChallengeSession::keep(const QString& text, const QString& reason) const {
+  return text == qt(task_.start) ? QString() : keepVersion(designVersion(task_, text, reason));
+}
+
+bool ChallengeSession::succeeds(const QString& error) {
+  if (!error.isEmpty()) emit failed(error);
+  return error.isEmpty();
 }
 
 void ChallengeSession::edit(const QString& text) {
   finishTyping();
   if (text == work_.text) return;
-  work_.earlier << work_.text;
+  earlier_ << work_.text;
   undone_.clear();
   adopt(text);
+}
+
+void ChallengeSession::replace(const QString& text, const QString& reason) {
+  finishTyping();
+  if (text == work_.text) return;
+  const QString error = keep(work_.text, reason);
+  edit(text);
+  succeeds(error);
+}
+
+bool ChallengeSession::save(const QString& path, Design which) {
+  finishTyping();
+  const QString text = which == Design::best ? work_.best.text : work_.text, name = QFileInfo(path).fileName();
+  const std::optional<QString> held = overwrittenText(path, text);
+  const QString error = held ? keep(*held, tr("Before %1 was overwritten").arg(name)) : QString();
+  return succeeds(saveFile(path, text.toUtf8())) &&
+         succeeds(recordVersion(designVersion(task_, text, tr("Saved as %1").arg(name)))) && succeeds(error);
 }
 
 void ChallengeSession::type(const QString& text) {
@@ -49,15 +83,15 @@ void ChallengeSession::finishTyping() {
 
 void ChallengeSession::undo() {
   finishTyping();
-  if (work_.earlier.isEmpty()) return;
+  if (earlier_.isEmpty()) return;
   undone_ << work_.text;
-  adopt(work_.earlier.takeLast());
+  adopt(earlier_.takeLast());
 }
 
 void ChallengeSession::redo() {
   finishTyping();
   if (undone_.isEmpty()) return;
-  work_.earlier << work_.text;
+  earlier_ << work_.text;
   adopt(undone_.takeLast());
 }
 
@@ -71,7 +105,7 @@ void ChallengeSession::adopt(const QString& text) {
 
 void ChallengeSession::restoreBest() {
   if (work_.best.text.isEmpty()) return;
-  edit(QString(work_.best.text));
+  replace(QString(work_.best.text), tr("Before restoring the best design"));
   check();
 }
 
@@ -80,16 +114,17 @@ void ChallengeSession::showHint() {
   publish();
 }
 
-// What another window has stored in the meantime stays reachable through Undo.
+// What another window has stored in the meantime becomes an earlier version.
 void ChallengeSession::publish() {
   const ChallengeWork other = storedWork(task_);
-  if (other.text != stored_ && other.text != work_.text) work_.earlier << other.text;
+  const bool isForeign = other.text != stored_ && other.text != work_.text;
+  const QString foreignError = isForeign ? keep(other.text, tr("From another window")) : QString();
   // This session's result for a design is the newer one.
   if (other.best.text != checkedText_) work_.best = betterDesign(task_, work_.best, other.best);
   stored_ = work_.text;
   const QString error = storeWork(task_, work_);
   emit changed();
-  if (!error.isEmpty()) emit failed(error);
+  succeeds(error.isEmpty() ? foreignError : error);
 }
 
 // It grades against a copy of the challenge, because the file may have changed since it was opened.
@@ -106,6 +141,8 @@ void ChallengeSession::check() {
   if (!error.isEmpty()) return finishCheck({.errors = error});
   grader_.start({qt("grade"), taskFile, designFile, qt("--json"), qt("--out"), checkFolder_->filePath(qt("grades"))});
   emit changed();
+  // The check may be stopped, or outlast the page.
+  succeeds(keepVersion(checkedVersion(task_, checking_, {})));
 }
 
 void ChallengeSession::stopCheck() {
@@ -123,7 +160,8 @@ void ChallengeSession::finishCheck(const ChildCommand::Result& result) {
     return;
   }
   work_.grade = grade;
-  work_.graded = designIdentity(challenge::design_of(task_, checking_.toStdString()));
+  work_.graded = checking_;
+  work_.gradedStages = stagesDigest(task_);
   if (grade[u"points"].isDouble()) {
     checkedText_ = checking_;
     // A changed challenge, or a newer version of Orrery, can judge the same design differently.
@@ -131,18 +169,13 @@ void ChallengeSession::finishCheck(const ChildCommand::Result& result) {
     work_.best = betterDesign(task_, work_.best, checkedDesign(task_, checking_, grade));
   }
   publish();
+  succeeds(recordVersion(checkedVersion(task_, checking_, grade)));
   emit checked();
 }
 
-bool ChallengeSession::isChecked() const { return !work_.grade.isEmpty() && work_.graded == designIdentity(design_); }
-
 screens::TaskWork ChallengeSession::taskWork() const {
-  using enum screens::TaskWork::Check;
   const BestDesign& best = work_.best;
-  return {.check = isChecking()            ? running
-                   : isChecked()           ? current
-                   : work_.grade.isEmpty() ? none
-                                           : design_changed,
+  return {.check = isChecking() ? screens::TaskWork::Check::running : checkStateOf(task_, work_),
           .grade = isChecking() ? "" : QJsonDocument(work_.grade).toJson(QJsonDocument::Compact).toStdString(),
           .hints_shown = static_cast<std::size_t>(work_.hintsShown),
           .best = screens::TaskWork::Best{best.text.toStdString(), best.points, best.price, best.isFor(task_)}};

@@ -2,7 +2,6 @@
 
 #include <QDir>
 #include <QJsonDocument>
-#include <QJsonObject>
 #include <QStandardPaths>
 #include <QUuid>
 
@@ -43,21 +42,9 @@ std::unique_ptr<DraftBackup> DraftBackup::orphan() {
 }
 
 QString DraftBackup::write(const KeptDraft& draft) const {
-  const QJsonObject kept{{"subject", draft.subject},
-                         {"variant", draft.variant},
-                         {"source", draft.source},
-                         {"text", draft.text},
-                         {"is_copy", draft.isCopy}};
-  return saveFile(path_, QJsonDocument(kept).toJson());
+  return saveFile(path_, QJsonDocument(jsonOf(draft)).toJson());
 }
 
-std::optional<KeptDraft> DraftBackup::read() const {
-  QFile file(path_);
-  const QJsonObject kept =
-      file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object() : QJsonObject();
-  if (!kept[u"text"].isString()) return std::nullopt;
-  return KeptDraft{kept[u"subject"].toString(), kept[u"variant"].toString(), kept[u"source"].toString(),
-                   kept[u"text"].toString(), kept[u"is_copy"].toBool()};
-}
+std::optional<KeptDraft> DraftBackup::read() const { return draftIn(readJsonObject(path_)); }
 
 }  // namespace orrery::gui

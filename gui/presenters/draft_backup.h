@@ -8,15 +8,9 @@
 #include <QString>
 
 #include "models/templates.h"
+#include "models/version_store.h"
 
 namespace orrery::gui {
-
-struct KeptDraft {
-  QString subject, variant;
-  QString source;  // what the subject's file held
-  QString text;
-  bool isCopy = false;  // it must not be saved over the subject's file
-};
 
 inline KeptDraft draftOf(const Template& start) { return {start.file, {}, start.text, start.text, true}; }
 

@@ -38,6 +38,7 @@ inline constexpr Word kWords[] = {
     {"startAgainTip", "Return to the first design; Undo brings yours back"},
     {"started", "Started"},
     {"notChecked", "Not checked"},
+    {"edited", "Edited since this check"},
 };
 
 // An unknown id does not compile.

@@ -87,7 +87,8 @@ TEST_CASE("a challenge is solved by a drop, and its work survives leaving the pa
   one.window.open(one.path);
   one.wait();
   CHECK(one.shows("Look at web."));
-  one.click("Undo");
+  one.window.restore(storedVersions().at(0));
+  one.wait();
   CHECK(one.shows("The queue is gone."));
   one.room().findChild<QAbstractButton*>("item/tuning/web")->click();
   one.wait();
@@ -108,7 +109,7 @@ TEST_CASE("Passed describes the present design, and the best one can be saved an
   CHECK(card() == "✓ Passed at price 1");
   CHECK_FALSE(one.shows("Your best design"));
   one.click("Start again");
-  CHECK(card() == "Not checked · best: 100 points");
+  CHECK(card() == "Edited since this check · best: 100");
   one.click("Check");
   CHECK(card() == "20 of 100 points · best: 100 points");
   CHECK(one.shows("Your best design passed at price 1"));
@@ -129,6 +130,51 @@ TEST_CASE("Passed describes the present design, and the best one can be saved an
   one.click("Restore");
   CHECK(one.room().session().work().text == passing);
   CHECK(card() == "20 of 100 points");
+}
+
+TEST_CASE("a challenge's prose changes no mark and hides no work", "[slow]") {
+  ChallengeWindow one;
+  one.dropOn("Tuning", NodeId{1});
+  one.click("Check");
+  const QString passing = one.room().session().work().text;
+  one.window.showGallery();
+  QByteArray text = QByteArray("# Week 2\n") + kSmallChallenge;
+  const auto publish = [&](const char* before, const char* after) {
+    REQUIRE(saveFile(one.path, text.replace(before, after)).isEmpty());
+    const challenge::Challenge task = challenge::read_challenge(one.path.toStdString()).value();
+    CHECK(storedWork(task).text == passing);
+    return progressText(task, storedWork(task)).toStdString();
+  };
+  CHECK(publish("Look at web.", "Look at the web.") == "✓ Passed at price 1");
+  CHECK(publish("Serve everyone.", "Serve all.") == "✓ Passed at price 1");
+  CHECK(publish("title: Rush", "title: Rush hour") == "✓ Passed at price 1");
+  const QString first = std::exchange(one.path, one.folder.filePath("moved.yaml"));
+  CHECK(publish("title: Busy", "title: Crowded") == "✓ Passed at price 1");
+  one.window.open(one.path);
+  one.wait();
+  CHECK(one.shows("You passed every stage"));
+
+  one.window.showGallery();
+  one.path = first;
+  CHECK(publish("seeds: 7..7", "seeds: 7..8") == "Not checked · earlier: 100 points");
+  one.window.open(one.path);
+  one.wait();
+  CHECK(one.shows("The challenge has changed since this check."));
+  CHECK_FALSE(one.shows("You passed every stage"));
+}
+
+TEST_CASE("a card has a mark only for the design that Save gives") {
+  const challenge::Challenge task = screens::small_challenge();
+  const QString passing = qt(task.start).replace("100ms", "5ms");
+  const QJsonObject passed{{"points", 100}, {"price", 1}};
+  const auto card = [&](const QString& text, const QString& graded, const QJsonObject& grade) {
+    return progressText(task, {text, 0, grade, graded, stagesDigest(task), checkedDesign(task, passing, passed)})
+        .toStdString();
+  };
+  CHECK(card(passing + "# A comment\n", passing, passed) == "✓ Passed at price 1");
+  CHECK(card(passing + "x", passing, passed) == "Edited since this check · best: 100");
+  CHECK(card(passing + "x", passing + "x", {{"points", 0}}) == "0 of 100 points · best: 100 points");
+  CHECK(card(passing, passing + "x", {{"points", 0}}) == "Edited since this check · best: 100");
 }
 
 TEST_CASE("the settings of version 0.4.0 open, and claim a pass only for the design that passed") {
@@ -155,13 +201,13 @@ TEST_CASE("the settings of version 0.4.0 open, and claim a pass only for the des
     for (const QString& key : values.keys()) settings.setValue(key, values[key]);
     REQUIRE(storeWork(task, storedWork(task)).isEmpty());
     const ChallengeWork work = storedWork(task);
-    CHECK((work.text == text && work.earlier == earlier && work.hintsShown == 1 && work.best.points == 100));
+    CHECK((work.text == text && work.hintsShown == 1 && work.best.points == 100));
     return work;
   };
   CHECK(progressText(task, opened(passing, {start})).toStdString() == "✓ Passed at price 1");
   CHECK(opened(start, {start, passing}).best.text == passing);
-  CHECK(progressText(task, opened(start, {start, passing})).toStdString() == "Not checked · best: 100 points");
-  CHECK(progressText(task, opened(start, {})).toStdString() == "Not checked · earlier: 100 points");
+  CHECK(progressText(task, opened(start, {start, passing})).toStdString() == "Edited since this check · best: 100");
+  CHECK(progressText(task, opened(start, {})).toStdString() == "Edited since this check · earlier: 100");
 }
 
 TEST_CASE("a challenge names a forbidden change, never runs it, and saves and opens the text as typed", "[slow]") {
@@ -212,12 +258,14 @@ TEST_CASE("in a challenge, Analyse gives causes and no remedies", "[slow]") {
 
 TEST_CASE("a challenge that is open twice loses neither design") {
   QSettings().clear();
+  QDir(versionFolder()).removeRecursively();
   const challenge::Challenge task = challenge::read_challenge_text(kSmallChallenge, "rush.yaml").value();
   ChallengeSession first(ORRERY_PROGRAM, task), second(ORRERY_PROGRAM, task);
   first.edit(qt(task.start + "# first\n"));
   second.edit(qt(task.start + "# second\n"));
   CHECK(storedWork(task).text == second.work().text);
-  CHECK(storedWork(task).earlier.contains(first.work().text));
+  CHECK(storedVersions().at(0).draft.text == first.work().text);
+  CHECK(storedVersions().at(0).label() == "From another window");
 }
 
 TEST_CASE("Next follows the course after a shipped challenge", "[slow]") {

@@ -161,6 +161,7 @@ TEST_CASE("a fault that is injected while the text is ahead of the stage keeps w
 
 TEST_CASE("unsaved edits survive a crash of the window, and are offered once (long)") {
   const QDir drafts(QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + "/orrery/drafts");
+  QDir(versionFolder()).removeRecursively();
   QString edited;
   {
     Window crashed;
@@ -173,13 +174,12 @@ TEST_CASE("unsaved edits survive a crash of the window, and are offered once (lo
     QFile::copy(drafts.filePath(drafts.entryList({"*.json"}).front()), drafts.filePath("left.json"));
   }
   Window one({"circuit-breaker/first-trip", 1, {}, {}});
-  one.answer = QMessageBox::Ignore;
-  one.window.desk().offerRecovery();
   one.answer = QMessageBox::Open;
   one.window.desk().offerRecovery();
-  one.wait();
-  CHECK(one.asked == 2);
-  CHECK(one.room().scenarioText() == edited);
+  one.window.desk().offerRecovery();
+  CHECK(one.asked == 1);
+  CHECK(storedVersions().at(0).label() == "With a crash · Recovered after a crash");
+  REQUIRE(QTest::qWaitFor([&] { return one.room().scenarioText() == edited; }, test::kPatienceMs));
   CHECK(one.window.isWindowModified());
   CHECK(DraftBackup::orphan() == nullptr);
   one.answer = QMessageBox::Discard;

@@ -1,11 +1,13 @@
 // The window as it opens for the first time.
 #pragma once
 
+#include <QDir>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTest>
 
 #include "gui/patience.h"
+#include "models/version_store.h"
 #include "support/locations.h"
 #include "views/common/look.h"
 #include "views/common/scene_header.h"
@@ -17,6 +19,7 @@ namespace orrery::gui {
 struct GalleryWindow {
   GalleryWindow() {
     QSettings().clear();
+    QDir(versionFolder()).removeRecursively();
     window.resize(1200, 800);
     window.show();
     QTest::qWait(1);

@@ -1,6 +1,9 @@
 #include "views/build/editor_driver.h"
 
+#include "models/qt_text.h"
 #include "views/common/later.h"
+#include "views/common/typed_value.h"
+#include "views/parts/drawn_field.h"
 #include "views/parts/screen_view.h"
 
 namespace orrery::gui {
@@ -47,6 +50,22 @@ void EditorDriver::listenTo(ScreenView& view) {
     perform([&](screens::Editor& editor) { editor.enter(id.toStdString(), value, insists); });
   });
   connect(&view, &ScreenView::dragged, this, &EditorDriver::drag);
+  // Escape closes the form, which drops what was typed.
+  commitBeforeActions(view, {[this, &view] {
+                        finishEntering(view);
+                        return refusedControl(view);
+                      }});
+}
+
+QWidget* EditorDriver::refusedControl(const ScreenView& view) {
+  const std::optional<screens::View> shown = editor_.form();
+  if (!shown) return nullptr;
+  for (const SettingField& field : editor_.document()->form(*editor_.open_item()).fields) {
+    const screens::Part* part = screens::find_part(*shown, std::string(screens::SettingsForm::kFieldId) + field.path);
+    if (part != nullptr && part->field && part->field->value != field.value)
+      return view.findChild<QWidget*>(qt(field.path));
+  }
+  return nullptr;
 }
 
 LinkLayer& EditorDriver::addLayer(QWidget& canvas, DrawnScene scene, LinkLayer::Mouse mouse) {

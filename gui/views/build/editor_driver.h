@@ -48,6 +48,8 @@ class EditorDriver final : public QObject {
 
  private:
   LinkLayer* layer() const;
+  // The control that shows a typed value which the document has refused; null if there is none.
+  QWidget* refusedControl(const ScreenView& view);
   void drag(const QString& tile, QPoint onScreen, bool isReleased);
 
   Source source_;

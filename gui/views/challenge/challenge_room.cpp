@@ -5,7 +5,6 @@
 #include <QStackedWidget>
 
 #include "models/qt_text.h"
-#include "models/save_file.h"
 #include "scenario/document/text_file.h"
 #include "screens/words.h"
 #include "views/challenge/cause_panel.h"
@@ -17,7 +16,6 @@
 #include "views/common/save_dialog.h"
 #include "views/common/text_blocks.h"
 #include "views/common/top_bar.h"
-#include "views/parts/drawn_field.h"
 #include "views/parts/screen_view.h"
 #include "views/stage/stage.h"
 
@@ -82,11 +80,9 @@ void ChallengeRoom::followScene() {
   const DrawnScene drawn = scene->drawn();
   driver_.addLayer(scene->stage(), drawn, LinkLayer::Mouse::whilePlacing);
   connect(&scene->stage(), &Stage::cardWanted, this, [this, drawn](const picture::Subject& subject) {
-    session_.finishTyping();
     driver_.perform([&](screens::Editor& editor) { editor.select(drawn.spotOf(subject)); });
   });
   connect(&scene->stage(), &Stage::cardMoved, this, [this](const std::string&, const CardPlaces& places) {
-    session_.finishTyping();
     driver_.perform([&](screens::Editor& editor) { editor.move_cards(places); });
   });
   emit sceneShown(scene->actions());
@@ -104,7 +100,9 @@ void ChallengeRoom::makeActions() {
   makeAction(*this, tr("Redo"), tr("Redo the last undone change of the design"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z},
              [this] { session_.redo(); });
   restart_ = add(tr("Start again"), qt(screens::word("startAgainTip")), {},
-                 [this] { session_.edit(qt(session_.task().start)); });
+                 [this] { session_.replace(qt(session_.task().start), tr("Before Start again")); });
+  add(tr("Earlier versions"), tr("List the designs that you have saved, checked or replaced"), {},
+      [this] { emit versionsWanted(); });
   explain_ = add(tr("Analyse"), tr("Show the causes of what went wrong in this stage"),
                  {Qt::SHIFT | Qt::Key_A, Qt::SHIFT | Qt::Key_E}, [this] { toggle(Drawer::causes); });
   // The window has this key, and calls toggleText().
@@ -149,7 +147,6 @@ void ChallengeRoom::addDrawer(const QString& heading, QWidget* content) {
 }
 
 void ChallengeRoom::toggle(Drawer drawer) {
-  session_.finishTyping();
   const Drawer shown = drawers_->currentIndex() == static_cast<int>(drawer) ? Drawer::parts : drawer;
   drawers_->setCurrentIndex(static_cast<int>(shown));
   drawers_->currentWidget()->setFocus();
@@ -172,7 +169,7 @@ void ChallengeRoom::refresh() {
   const challenge::Challenge& task = session_.task();
   const QString stage = qt(screens::stage_line(task, viewer_->watched(), viewer_->order().seed));
   bar_->setTitle(tr("%1 · %2").arg(qt(task.title), stage) + (viewer_->isRunning() ? tr(" · running…") : QString()));
-  undo_->setEnabled(!session_.work().earlier.isEmpty());
+  undo_->setEnabled(session_.canUndo());
   restart_->setEnabled(session_.design().text != task.start);
 }
 
@@ -190,7 +187,8 @@ void ChallengeRoom::openDesign(const QString& path) {
   const auto text = read_text_file(path.toStdString());
   if (!text) return note_->tell(tr("%1: %2").arg(path, qt(text.error().text)));
   file_ = path;
-  session_.edit(qt(*text).replace(QLatin1String("\r\n"), QLatin1String("\n")));
+  session_.replace(qt(*text).replace(QLatin1String("\r\n"), QLatin1String("\n")),
+                   tr("Before opening %1").arg(QFileInfo(path).fileName()));
   session_.check();
 }
 
@@ -201,12 +199,9 @@ void ChallengeRoom::askToSave(Design which) {
 }
 
 void ChallengeRoom::saveDesign(const QString& path, Design which) {
-  finishEntering(*window());
-  session_.finishTyping();
   if (QFileInfo(path).isFile() && challenge::is_challenge(path.toStdString()))
     return note_->tell(tr("%1 is a challenge. Choose another name for the design.").arg(path));
-  const QString text = which == Design::best ? session_.work().best.text : session_.work().text;
-  if (const QString error = saveFile(path, text.toUtf8()); !error.isEmpty()) return note_->tell(error);
+  if (!session_.save(path, which)) return;
   file_ = path;
   note_->tellDone(tr("Saved the design as %1").arg(path));
 }

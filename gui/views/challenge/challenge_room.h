@@ -34,13 +34,14 @@ class ChallengeRoom final : public QWidget {
   bool isDesign(const QString& path) const;
   // Replaces the design as one step of Undo, and checks it.
   void openDesign(const QString& path);
-  enum class Design : std::uint8_t { present, best };
+  using Design = ChallengeSession::Design;
   void saveDesign(const QString& path, Design which = Design::present);
   void toggleText() { toggle(Drawer::text); }
 
  signals:
   // The course's next item, or else the list of challenges.
   void nextWanted(const std::optional<orrery::teaching::ListedItem>& item);
+  void versionsWanted();
   void sceneShown(const QList<QAction*>& playActions);
 
  protected:

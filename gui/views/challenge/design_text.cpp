@@ -3,6 +3,7 @@
 #include <QScrollBar>
 
 #include "models/qt_text.h"
+#include "views/common/typed_value.h"
 #include "views/editor/code_edit.h"
 #include "views/editor/yaml_highlighter.h"
 
@@ -38,6 +39,11 @@ QWidget* makeDesignText(ChallengeSession& session, QWidget* parent) {
     // Only typing leaves a history in the editor.
     if (code->document()->isUndoAvailable() || code->document()->isRedoAvailable()) session.type(code->toPlainText());
   });
+  // A text with errors is a design too.
+  commitBeforeActions(*code, {[&session]() -> QWidget* {
+    session.finishTyping();
+    return nullptr;
+  }});
   return code;
 }
 

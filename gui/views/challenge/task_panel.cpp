@@ -6,7 +6,6 @@
 #include "views/build/editor_driver.h"
 #include "views/common/actions.h"
 #include "views/common/later.h"
-#include "views/parts/drawn_field.h"
 #include "views/parts/screen_view.h"
 
 namespace orrery::gui {
@@ -46,7 +45,6 @@ screens::Task TaskPanel::presenter() const {
 void TaskPanel::draw() { view_->setView(presenter().view(driver_.editor().form())); }
 
 void TaskPanel::check() {
-  finishEntering(*window());
   driver_.cancel();
   session_.check();
 }

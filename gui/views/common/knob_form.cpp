@@ -8,6 +8,7 @@
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QLineEdit>
 #include <QSignalBlocker>
 #include <QSlider>
 #include <QVBoxLayout>
@@ -16,6 +17,8 @@
 #include "models/qt_text.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
+#include "views/common/text_blocks.h"
+#include "views/common/typed_value.h"
 
 namespace orrery::gui {
 
@@ -37,6 +40,26 @@ class KnobFieldFilter final : public QObject {
     return passes;
   }
 };
+
+// A spin box would silently return to its earlier value if the typed one is out of range.
+void commitTypedFigure(QDoubleSpinBox& spin, QLabel& error) {
+  QLineEdit* line = spin.findChild<QLineEdit*>();
+  QObject::connect(&spin, &QDoubleSpinBox::editingFinished, &error, &QWidget::hide);
+  const auto commit = [&spin, &error, line]() -> QWidget* {
+    if (!line->isModified()) return nullptr;
+    error.setVisible(!spin.hasAcceptableInput());
+    if (!spin.hasAcceptableInput()) return &spin;
+    line->setModified(false);
+    spin.interpretText();
+    return nullptr;
+  };
+  const auto drop = [&spin, &error] {
+    const QSignalBlocker quiet(spin);
+    spin.setValue(spin.value());
+    error.hide();
+  };
+  commitBeforeActions(spin, {commit, drop});
+}
 
 }  // namespace
 
@@ -133,6 +156,11 @@ QWidget* KnobForm::makeRange(const KnobValue& knob, const KnobScale& scale) {
   line->addWidget(low, 1, 0);
   line->addWidget(high, 1, 1, Qt::AlignRight);
   line->addWidget(spin, 0, 2, 2, 1, Qt::AlignTop);
+  QLabel* error =
+      makeTextLabel(tr("Enter a value from %1 to %2.").arg(low->text(), high->text()), picture::Ink::refusing);
+  line->addWidget(error, 2, 0, 1, 3);
+  error->hide();
+  commitTypedFigure(*spin, *error);
   const std::optional<double> read = scale.read(knob.value);
   const double present = read.value_or(scale.low());
   spin->setDecimals(scale.decimalsOf(present));

@@ -10,8 +10,8 @@
 
 #include "editing/branch_scenario.h"
 #include "editing/knob_values.h"
-#include "models/kept_runs.h"
 #include "models/qt_text.h"
+#include "models/scenario_version.h"
 #include "models/templates.h"
 #include "models/variant_edit.h"
 #include "presenters/branches.h"
@@ -24,7 +24,6 @@
 #include "views/common/save_dialog.h"
 #include "views/editor/code_edit.h"
 #include "views/editor/scenario_editor.h"
-#include "views/parts/drawn_field.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
@@ -35,29 +34,25 @@ const QString kFolder = QStringLiteral("editor/folder");
 
 EditorDesk::Questions questionsOf(QWidget& window) {
   using Box = QMessageBox;
-  return {
-      [&window](const QString& suggested) {
-        return askSavePath(window, QObject::tr("Save the scenario"), suggested, QObject::tr("Scenarios (*.yaml)"));
-      },
-      [&window](const QString& file) {
-        return Box::warning(
-            &window, QObject::tr("Save your changes?"),
-            QObject::tr("The changes to %1 will be lost unless you save them. A shipped scenario is saved as a copy.")
-                .arg(file),
-            Box::Save | Box::Discard | Box::Cancel, Box::Save);
-      },
-      [&window](const QString& file) {
-        return Box::question(&window, QObject::tr("File changed on disk"),
-                             QObject::tr("%1 has changed on disk since it was opened. Overwrite it?").arg(file)) ==
-               Box::Yes;
-      },
-      [&window](const QString& file) {
-        return Box::question(
-            &window, QObject::tr("Recovered changes"),
-            QObject::tr("The window closed before your changes to %1 were saved. Ignore keeps them for the next start.")
-                .arg(file),
-            Box::Open | Box::Discard | Box::Ignore, Box::Open);
-      }};
+  return {[&window](const QString& suggested) {
+            return askSavePath(window, QObject::tr("Save the scenario"), suggested, QObject::tr("Scenarios (*.yaml)"));
+          },
+          [&window](const QString& text) {
+            return Box::warning(&window, QObject::tr("Save your changes?"), text,
+                                Box::Save | Box::Discard | Box::Cancel, Box::Save);
+          },
+          [&window](const QString& file) {
+            return Box::question(&window, QObject::tr("File changed on disk"),
+                                 QObject::tr("%1 has changed on disk since it was opened. Overwrite it?").arg(file)) ==
+                   Box::Yes;
+          },
+          [&window](const QString& file) {
+            return Box::question(
+                &window, QObject::tr("Recovered changes"),
+                QObject::tr("The window closed before your changes to %1 were saved. They are under Earlier versions.")
+                    .arg(file),
+                Box::Open | Box::Ignore, Box::Open);
+          }};
 }
 
 struct WrittenRun {
@@ -135,6 +130,7 @@ void EditorDesk::checkFile() {
 void EditorDesk::reload() {
   if (!isActive()) return;
   ScenarioEditor& own = *editor();
+  if (own.draft().text() != current().file.text()) keep(current(), tr("Before reloading the file"));
   own.replaceText(current().file.text());
   if (own.draft().followFile()) own.setSaved();
   current().hasConflict = false;
@@ -152,6 +148,35 @@ void EditorDesk::keepEdits() {
 bool EditorDesk::Document::hasOnlyInjections() const {
   const std::string text = withFixedSeed(editor != nullptr ? editor->draft().text() : opened);
   return text == withFixedSeed(opened) || injected.contains(text);
+}
+
+Version EditorDesk::Document::version(const QString& reason) const {
+  const ScenarioDraft& draft = editor->draft();
+  return scenarioVersion({draft.subject(), draft.variant(), source, draft.text(), isCopy}, reason);
+}
+
+bool EditorDesk::succeeds(const QString& error) {
+  if (!error.isEmpty()) emit failed(error);
+  return error.isEmpty();
+}
+
+bool EditorDesk::keep(const Document& document, const QString& reason) {
+  // After a save, the original run differs from the file, but has nothing of the user's.
+  if (!hasUnsavedEdits(document.editor) ||
+      withFixedSeed(document.editor->draft().text()) == withFixedSeed(document.opened))
+    return true;
+  return succeeds(keepVersion(document.version(reason)));
+}
+
+bool EditorDesk::restore(const KeptDraft& draft) {
+  if (!isActive() || current().isCopy != draft.isCopy ||
+      QFileInfo(editor()->draft().subject()).absoluteFilePath() != QFileInfo(draft.subject).absoluteFilePath())
+    return false;
+  keep(current(), tr("Before restoring another version"));
+  current().injected.insert(withFixedSeed(draft.text));
+  edit(draft.text.toStdString(), {},
+       draft.variant == editor()->draft().variant() ? std::nullopt : std::optional(draft.variant));
+  return true;
 }
 
 void EditorDesk::noteInjection(const QString& text) {
@@ -226,15 +251,16 @@ void EditorDesk::offerStarters() {
 }
 
 void EditorDesk::offerRecovery() {
+  std::optional<Version> latest;
   while (const auto backup = DraftBackup::orphan()) {
-    const KeptDraft draft = backup->read().value_or(KeptDraft());
-    const auto answer = questions_.recovered(QFileInfo(draft.subject).fileName());
-    if (answer == QMessageBox::Discard) continue;
-    if (answer == QMessageBox::Open) emit newWanted(draft);
-    // The document has a backup of its own by now, unless it was not opened.
-    if (current_ == 0 || current().backup == nullptr || editor()->draft().text() != draft.text) backup->abandon();
-    return;
+    const Version version = scenarioVersion(backup->read().value_or(KeptDraft()), tr("Recovered after a crash"));
+    if (!latest) latest = version;
+    if (succeeds(keepVersion(version))) continue;
+    backup->abandon();
+    break;
   }
+  if (latest && questions_.recovered(QFileInfo(latest->draft.subject).fileName()) == QMessageBox::Open)
+    emit recoveryWanted(*latest);
 }
 
 void EditorDesk::showState() {
@@ -344,9 +370,11 @@ void EditorDesk::attach(RunRoom& room) {
   document.shown = shown.text;
   if (document.editor != nullptr || shown.text != document.opened) {
     ScenarioEditor& own = *editor();
-    own.draft().setVariant(order.variant);
     // The run of an earlier keystroke must not undo the later ones.
-    if (shown.text != own.textOfRun() && !isReturn) {
+    const bool replaces = shown.text != own.textOfRun() && !isReturn;
+    if (replaces && shown.text != own.draft().text()) keep(document, tr("Before choosing another run"));
+    own.draft().setVariant(order.variant);
+    if (replaces) {
       own.replaceText(shown.text);
       own.setRun();
       if (!document.isCopy && own.draft().followFile()) own.setSaved();
@@ -422,20 +450,28 @@ void EditorDesk::edit(const std::string& text, const QString& name, const std::o
 void EditorDesk::change(RunOrder order, const QString& name, std::optional<Instant> at) {
   RunOrder ofShownText = order;
   ofShownText.draft = room_->scenarioText();
-  if (at) noteInjection(writtenInto(completedOrder(ofShownText).draft, order).text);
+  const QString changed = writtenInto(completedOrder(ofShownText).draft, order).text;
+  if (at) noteInjection(changed);
   ScenarioEditor* own = current().editor;
-  if (own == nullptr) return emit runWanted(order, name, at);
   const RunOrder shown = room_->order();
-  if (own->draft().text() == writtenInto(room_->scenarioText(), shown).text) {
-    // The file may have been saved since the run began. Only "Run again" reads it anew.
-    const bool reloads = order == shown && !current().isCopy && !own->isModified() && own->draft().hasChangedOnDisk();
-    order.scenario = own->draft().subject();
-    order.draft = reloads ? QString() : room_->scenarioText();
-    if (reloads) order.set.clear();
+  if (own == nullptr || own->draft().text() == writtenInto(room_->scenarioText(), shown).text) {
+    if (own != nullptr) {
+      // The file may have been saved since the run began. Only "Run again" reads it anew.
+      const bool reloads = order == shown && !current().isCopy && !own->isModified() && own->draft().hasChangedOnDisk();
+      order.scenario = own->draft().subject();
+      order.draft = reloads ? QString() : room_->scenarioText();
+      if (reloads) order.set.clear();
+    }
+    // Save or Back can come before the run.
+    if (changed != current().shown) {
+      editor()->replaceText(changed);
+      editor()->setRun();
+    }
     return emit runWanted(order, name, at);
   }
   // The text is ahead of the stage, so only the difference goes into it.
   order.set.removeIf([&](const QString& one) { return shown.set.contains(one); });
+  if (const auto ahead = this->order(); ahead && order.seed == shown.seed) order.seed = ahead->seed;
   const WrittenRun written = writtenInto(own->draft().text(), order);
   if (!written.beside.isEmpty()) return emit failed(tr("The scenario's text has errors. F8 goes to the first."));
   if (at) noteInjection(written.text);
@@ -444,19 +480,23 @@ void EditorDesk::change(RunOrder order, const QString& name, std::optional<Insta
   run(name, at);
 }
 
+bool EditorDesk::mayDrop(Document& document) {
+  if (!hasUnsavedEdits(document.editor)) return true;
+  const ScenarioDraft& draft = document.editor->draft();
+  const auto ask = [&](const QString& text) {
+    return questions_.unsaved(text.arg(QFileInfo(draft.fileName()).fileName()));
+  };
+  auto answer = QMessageBox::Discard;
+  if (isGuarded_ && !(draft.isOfLibrary() && document.hasOnlyInjections()))
+    answer = ask(tr("The changes to %1 are not in a file. If you discard them, Earlier versions keeps a copy."));
+  if (answer == QMessageBox::Discard && !keep(document, tr("Left without saving")) && isGuarded_)
+    answer = ask(tr("No copy of the changes to %1 can be kept. They will be lost unless you save them."));
+  return answer == QMessageBox::Discard || (answer == QMessageBox::Save && save(document, false));
+}
+
 bool EditorDesk::mayLeave() {
-  for (auto& [number, document] : documents_) {
-    if (!hasUnsavedEdits(document.editor)) continue;
-    if (ScenarioDraft& draft = document.editor->draft(); draft.isOfLibrary() && document.hasOnlyInjections()) {
-      draft.finishCheck();
-      const std::optional<Scenario>& scenario = draft.check().scenario;
-      if (scenario) keepRun({draft.subject(), draft.variant(), scenario->seed, draft.text()});
-      continue;
-    }
-    if (!isGuarded_) continue;
-    const auto answer = questions_.unsaved(QFileInfo(document.editor->draft().fileName()).fileName());
-    if (answer != QMessageBox::Discard && (answer != QMessageBox::Save || !save(document, false))) return false;
-  }
+  for (auto& [number, document] : documents_)
+    if (!mayDrop(document)) return false;
   if (documents_.empty()) return true;
   for (const auto& [number, document] : documents_) {
     if (document.editor == nullptr) continue;
@@ -478,7 +518,6 @@ bool EditorDesk::save() { return editor() != nullptr && save(current(), false); 
 bool EditorDesk::saveAs() { return editor() != nullptr && save(current(), true); }
 
 bool EditorDesk::save(Document& document, bool asks) {
-  finishEntering(window_);
   const ScenarioDraft& draft = document.editor->draft();
   const QFileInfo file(draft.fileName());
   if (!asks && !document.isCopy && !draft.isOfLibrary() && file.exists())
@@ -496,16 +535,20 @@ bool EditorDesk::save(Document& document, bool asks) {
 }
 
 bool EditorDesk::write(Document& document, const QString& path) {
-  if (const QString error = document.editor->draft().saveTo(path); !error.isEmpty()) {
-    emit failed(error);
-    return false;
-  }
+  ScenarioDraft& draft = document.editor->draft();
+  const QString name = QFileInfo(path).fileName();
+  const std::optional<QString> held = overwrittenText(path, draft.text());
+  const QString error =
+      held ? keepVersion(scenarioVersion({path, {}, *held, *held}, tr("Before %1 was overwritten").arg(name)))
+           : QString();
+  if (!succeeds(draft.saveTo(path))) return false;
   document.editor->setSaved();
   document.isCopy = document.hasConflict = false;
   document.file = {path, document.editor->draft().text()};
   document.backup.reset();
   system_.reset();
   emit saved(path);
+  if (succeeds(error)) succeeds(recordVersion(document.version(tr("Saved as %1").arg(name))));
   showState();
   return true;
 }

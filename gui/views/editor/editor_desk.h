@@ -28,9 +28,9 @@ class EditorDesk final : public QObject {
   struct Questions {
     using Answer = QMessageBox::StandardButton;
     std::function<QString(const QString& suggested)> fileName;  // to save to; empty: cancelled
-    std::function<Answer(const QString& file)> unsaved;         // Save, Discard or Cancel
+    std::function<Answer(const QString& text)> unsaved;         // Save, Discard or Cancel
     std::function<bool(const QString& file)> writeOver;         // the file was changed by someone else meanwhile
-    std::function<Answer(const QString& file)> recovered;       // Open, Discard or Ignore
+    std::function<Answer(const QString& file)> recovered;       // Open or Ignore
   };
 
   // Its actions are the window's. `program` is the command orrery.
@@ -44,7 +44,7 @@ class EditorDesk final : public QObject {
   // Each ends a conflict. Reloading is one step of Undo.
   void reload();
   void keepEdits();
-  // Asks about the drafts that a crash has left.
+  // The drafts that a crash has left become earlier versions. It offers to open the latest.
   void offerRecovery();
 
   // The document of the room's branch is the current one from now on.
@@ -52,8 +52,10 @@ class EditorDesk final : public QObject {
   void detach();
   // A document without a run yet becomes the current one, and is opened. `draft.source` is what Undo returns to.
   void begin(const KeptDraft& draft);
-  // False if unsaved edits are to stay; otherwise all documents are gone.
+  // False if unsaved edits are to stay; otherwise all documents are gone, and their edits are earlier versions.
   bool mayLeave();
+  // Keeps the present text, and replaces it as one step of Undo. False unless the draft is of the current document.
+  bool restore(const KeptDraft& draft);
 
   // As Branches numbers them; 0: there is none.
   int document() const { return current_; }
@@ -77,7 +79,7 @@ class EditorDesk final : public QObject {
   // The room asks for its run with other overrides, another seed or another variant.
   void change(RunOrder order, const QString& name, std::optional<Instant> at);
   // The present text is about to become this one by a fault or an admin command. A shipped scenario with no other
-  // changes is left without a question, and kept for Continue.
+  // changes is left without a question.
   void noteInjection(const QString& text);
   bool save();
   bool saveAs();
@@ -110,6 +112,7 @@ class EditorDesk final : public QObject {
   // The key was pressed without a document.
   void choiceWanted();
   void newWanted(const orrery::gui::KeptDraft& draft);
+  void recoveryWanted(const orrery::gui::Version& version);
   // The run of the new text is about to start.
   void reloaded(const QString& path);
   void saved(const QString& path);
@@ -130,6 +133,7 @@ class EditorDesk final : public QObject {
     bool hasConflict = false;
 
     bool hasOnlyInjections() const;
+    Version version(const QString& reason) const;
   };
 
   Document& current() { return documents_.at(current_); }
@@ -138,6 +142,11 @@ class EditorDesk final : public QObject {
   void run(const QString& name = {}, std::optional<Instant> at = {});
   void onChecked(Document& document);
   void showState();
+  // Keeps the document's unsaved edits as an earlier version. False if that has failed.
+  bool keep(const Document& document, const QString& reason);
+  bool mayDrop(Document& document);
+  // Emits failed() unless the error is empty, and says whether it was.
+  bool succeeds(const QString& error);
   bool write(Document& document, const QString& path);
   bool save(Document& document, bool asks);
 

@@ -13,6 +13,8 @@
 #include "views/common/knob_form.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
+#include "views/common/text_blocks.h"
+#include "views/common/typed_value.h"
 
 namespace orrery::gui {
 
@@ -110,20 +112,29 @@ void SettingsPanel::addSeed(QVBoxLayout& column) {
   seed->setToolTip(tr("Random seed. Press Enter to rerun the scenario with this seed"));
   auto* again = new Pill(tr("Next seed"), Pill::Style::outlined, this);
   again->setToolTip(tr("Rerun the scenario with the next seed"));
-  const auto run = [this](std::uint64_t number) {
-    RunOrder order = order_;
-    order.seed = number;
-    if (order != order_) emit runWanted(order);
+  QLabel* error = makeTextLabel(tr("A seed is a whole number, such as 7."), picture::Ink::refusing);
+  const auto showSeed = [this, seed] { seed->setText(QString::number(order_.seed)); };
+  const auto run = [this, showSeed](std::uint64_t number) {
+    if (std::exchange(order_.seed, number) == number) return;
+    showSeed();
+    emit runWanted(order_);
   };
-  connect(seed, &QLineEdit::returnPressed, this, [seed, run] {
+  const auto commit = [seed, error, run]() -> QWidget* {
     bool isNumber = false;
     const qulonglong number = seed->text().trimmed().toULongLong(&isNumber);
+    error->setVisible(!isNumber);
     if (isNumber) run(number);
-  });
+    return isNumber ? nullptr : seed;
+  };
+  connect(seed, &QLineEdit::returnPressed, this, commit);
+  connect(seed, &QLineEdit::textChanged, error, &QWidget::hide);
+  commitBeforeActions(*seed, {commit, showSeed});
   connect(again, &Pill::clicked, this, [this, run] { run(order_.seed + 1); });
   row->addWidget(seed, 1);
   row->addWidget(again);
   column.addLayout(row);
+  column.addWidget(error);
+  error->hide();
 }
 
 }  // namespace orrery::gui

@@ -41,7 +41,7 @@ class SettingsPanel final : public QScrollArea {
   void addSeed(QVBoxLayout& column);
   void want(const QString& path, const QString& value);
 
-  const RunOrder order_;
+  RunOrder order_;
   QVBoxLayout* column_;
 };
 

@@ -11,6 +11,7 @@
 #include "views/common/pill.h"
 #include "views/common/setting_editor.h"
 #include "views/common/text_blocks.h"
+#include "views/common/typed_value.h"
 
 namespace orrery::gui {
 
@@ -90,6 +91,7 @@ class DrawnField final : public DrawnPart {
   Pill* makeStepper(int direction) {
     auto* stepper = new Pill(direction < 0 ? QObject::tr("−") : QObject::tr("+"), Pill::Style::outlined, &widget());
     stepper->setFixedHeight(scaledPixels(28));
+    markAsPartOfField(*stepper);
     stepper->setInk(picture::Ink::serving);
     stepper->setAccessibleName(
         (direction < 0 ? QObject::tr("Decrease %1") : QObject::tr("Increase %1")).arg(qt(field_.path)));
@@ -140,9 +142,9 @@ std::unique_ptr<DrawnPart> makeDrawnField(const screens::Part& part, QWidget& pa
   return std::make_unique<DrawnField>(part, parent, actions);
 }
 
-void finishEntering(const QWidget& window) {
-  if (QLineEdit* line = lineOfEditor(window.focusWidget()); line != nullptr && line->isModified())
-    emit line->editingFinished();
+void finishEntering(const QWidget& view) {
+  for (QLineEdit* line : view.findChildren<QLineEdit*>())
+    if (line->isModified()) emit line->editingFinished();
 }
 
 }  // namespace orrery::gui

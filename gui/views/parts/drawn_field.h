@@ -6,7 +6,7 @@
 namespace orrery::gui {
 
 std::unique_ptr<DrawnPart> makeDrawnField(const screens::Part& part, QWidget& parent, const PartActions& actions);
-// Reports the value that is being typed in the window, as leaving its field would.
-void finishEntering(const QWidget& window);
+// Reports the values that are being typed in the view, as leaving their fields would.
+void finishEntering(const QWidget& view);
 
 }  // namespace orrery::gui

@@ -8,7 +8,6 @@
 
 #include "views/common/pill.h"
 #include "views/common/text_blocks.h"
-#include "views/parts/drawn_field.h"
 
 namespace orrery::gui {
 
@@ -55,10 +54,7 @@ ScreenView::ScreenView(const QString& name, QWidget* parent)
   });
 
   const PartActions act{
-      [this](const QString& id) {
-        finishEntering(*window());
-        emit acted(id);
-      },
+      [this](const QString& id) { emit acted(id); },
       [this](const QString& id, const std::string& value, bool insists) { emit entered(id, value, insists); },
       [this](const QString& id, QPoint position, bool isReleased) { emit dragged(id, position, isReleased); }};
   sections_.emplace_back(sectionLayout(*head_, {16, 8, 12, 2}), act);

@@ -1,5 +1,7 @@
 #include "views/window/gallery.h"
 
+#include <span>
+
 #include <QApplication>
 #include <QDateTime>
 #include <QKeyEvent>
@@ -48,6 +50,8 @@ std::vector<reference::Entry> recentEntries(const QStringList& paths) {
   }
   return entries;
 }
+
+QString headingOf(const Version& version) { return version.name.isEmpty() ? version.reason : version.name; }
 
 }  // namespace
 
@@ -139,7 +143,7 @@ std::function<void()> Gallery::goingTo(const QString& name) {
 
 void Gallery::fill() {
   if (QWidget* old = scroll_->widget()) {
-    if (old->isAncestorOf(focusWidget())) scroll_->setFocus();
+    if (old->isAncestorOf(window()->focusWidget())) scroll_->setFocus();
     // One of its cards may be handling the click that led here.
     scroll_->takeWidget()->setParent(this);
     old->deleteLater();
@@ -218,8 +222,8 @@ void Gallery::addStartCard(const screens::StartCard& card) {
     made = &addCard(title, about, [this, name] { words_->setText(name); });
   } else {
     if (card.name == screens::kWorkShelf && !recent_.empty()) about = qt(recent_.front().summary);
-    if (card.name == screens::kWorkShelf && !kept_.empty())
-      about = tr("%1 (%2)").arg(kept_.front().name, kept_.front().title.section(u':', 0, 0));
+    if (card.name == screens::kWorkShelf && !versions_.empty())
+      about = tr("%1 (%2)").arg(headingOf(versions_.front()), versions_.front().title.section(u':', 0, 0));
     made = &addCard(title, about, goingTo(name));
   }
   if (!card.action.empty()) made->addLink(qt(card.action).remove(QChar(0xFE0E)));
@@ -235,10 +239,19 @@ void Gallery::addNextAfter(const QString& exercise) {
 }
 
 void Gallery::addRecent() {
-  addText(tr("Continue"), tr("Your own files appear here, and the scenarios to which you have added faults."));
-  for (const KeptRun& run : kept_) addCard(run.name, run.title, [this, run] { emit keptRunWanted(run); });
+  constexpr std::size_t kVersionCardsMax = 11;
+  addText(tr("Continue"), tr("Your own files appear here, and the earlier versions of your scenarios and designs."));
   addEntries(reference::pointers_to(recent_));
-  if (recent_.empty() && kept_.empty()) addShelf(*findShelf(qt(screens::kStarterShelf)));
+  if (recent_.empty() && versions_.empty()) addShelf(*findShelf(qt(screens::kStarterShelf)));
+  if (versions_.empty()) return;
+  addText(tr("Earlier versions"));
+  for (const Version& version : std::span(versions_).first(std::min(kVersionCardsMax, versions_.size()))) {
+    QStringList about{version.title, version.name.isEmpty() ? QString() : version.reason, version.timeText()};
+    about.removeAll(QString());
+    addCard(headingOf(version), about.join(QStringLiteral(" · ")), [this, version] { emit versionWanted(version); });
+  }
+  addCard(tr("All versions (%1)").arg(versions_.size()), tr("Search them, and read their texts"),
+          [this] { emit allVersionsWanted(); });
 }
 
 void Gallery::addLesson(const lesson::Entry& one) {

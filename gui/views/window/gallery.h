@@ -6,7 +6,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "models/kept_runs.h"
+#include "models/version_store.h"
 #include "presenters/thumbnail.h"
 #include "reference/entry.h"
 #include "screens/start_screen.h"
@@ -43,7 +43,8 @@ class Gallery final : public QWidget {
   void opened(const QString& subject);
   void editWanted(const QString& scenario);
   void newWanted();
-  void keptRunWanted(const orrery::gui::KeptRun& run);
+  void versionWanted(const orrery::gui::Version& version);
+  void allVersionsWanted();
 
  protected:
   bool eventFilter(QObject* watched, QEvent* event) override;
@@ -79,7 +80,7 @@ class Gallery final : public QWidget {
   bool hasOwnCourse_;
   std::vector<lesson::Entry> lessons_;
   std::vector<reference::Entry> lessonEntries_, recent_;
-  const std::vector<KeptRun> kept_ = keptRuns();
+  const std::vector<Version> versions_ = storedVersions();
   std::map<QString, Thumbnail> thumbnails_;  // by scenario
   std::map<std::string, picture::Diagram> batchPictures_;  // by experiment
   QTimer thumbnailDelay_;

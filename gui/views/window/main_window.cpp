@@ -33,6 +33,7 @@
 #include "views/common/later.h"
 #include "views/common/look.h"
 #include "views/common/top_bar.h"
+#include "views/common/visible_focus.h"
 #include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
 #include "views/editor/editor_desk.h"
@@ -96,6 +97,10 @@ MainWindow::MainWindow(QString program)
   setCentralWidget(centre);
   makeDesk(*centre);
   makeMenus();
+  keepFocusVisible(*this, [this] {
+    QWidget* page = rooms_->currentWidget();
+    if (page != nullptr) page == room_ ? room_->stage().setFocus() : page->setFocus();
+  });
   // It only holds the menus, which each page offers in its top bar.
   menuBar()->hide();
   lessonTop_->setMenus(menuBar()->actions());
@@ -177,6 +182,9 @@ void MainWindow::makeMenus() {
       [this] { open(QFileDialog::getExistingDirectory(this, tr("Open a results folder"))); });
   file.addSeparator();
   file.addActions(desk_->fileActions());
+  versions_ = add(file, tr("Earlier versions…"),
+                  tr("List the scenarios and designs that you have saved, checked, replaced or left"),
+                  {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_H)}, [this] { showVersions(); });
   file.addSeparator();
   ofBatch_ << add(file, tr("Batch results"), tr("Show the results of the latest batch"),
                   {QKeySequence(Qt::CTRL | Qt::Key_R)}, [this] { showBatch(); });
@@ -301,6 +309,7 @@ void MainWindow::showGallery(const QString& course) {
   leaveSketch();
   workspace_.close();
   closeLesson();
+  leaveChallenge();
   const QString shelf = gallery_ != nullptr && course.isEmpty() ? gallery_->shelf() : QString();
   const QString query = gallery_ != nullptr && course.isEmpty() ? gallery_->query() : QString();
   if (gallery_ != nullptr) {
@@ -323,16 +332,8 @@ void MainWindow::showGallery(const QString& course) {
     desk_->open();
     runScenario(firstOrderOf(subject));
   });
-  connectLater(gallery_, &Gallery::keptRunWanted, [this](const KeptRun& run) {
-    // The original comes first, so that the two can be compared, and Undo takes the faults back.
-    runScenario({run.scenario, run.seed, run.variant, {}});
-    const auto addFaults = [this, text = run.text] {
-      desk_->noteInjection(text);
-      desk_->edit(text.toStdString());
-    };
-    if (const Branches* original = workspace_.coming())
-      connect(this, &MainWindow::roomOpened, original, addFaults, Qt::SingleShotConnection);
-  });
+  connectLater(gallery_, &Gallery::versionWanted, [this](const Version& version) { restore(version); });
+  connectLater(gallery_, &Gallery::allVersionsWanted, [this] { showVersions(); });
   connectLater(gallery_, &Gallery::newWanted, [this] { openDraft(draftOf(emptyTemplate())); });
   rooms_->addWidget(gallery_);
   rooms_->setCurrentWidget(gallery_);

@@ -38,6 +38,7 @@ class SketchPage;
 class TopBar;
 class StageBuilder;
 struct KeptDraft;
+struct Version;
 
 class MainWindow final : public QMainWindow {
   Q_OBJECT
@@ -88,6 +89,10 @@ class MainWindow final : public QMainWindow {
   SketchPage* sketch();
   // Opens a document that has no run yet.
   void openDraft(const KeptDraft& draft);
+  // In a challenge it lists that challenge's designs, and otherwise all versions.
+  void showVersions();
+  // Opens its scenario or challenge with this text, and keeps the text that it replaces.
+  void restore(const Version& version);
 
  signals:
   void roomOpened();
@@ -172,6 +177,7 @@ class MainWindow final : public QMainWindow {
                    const QString& heading = tr("✗ Error"));
   // Opens the text of what could not be run; false if there is none.
   bool openToMend(const RunOrder& order);
+  void restoreScenario(KeptDraft draft);
   void showSketch();
   void leaveSketch();
   void showBanner(const QString& why, const QString& heading = tr("✗ Error"));
@@ -199,6 +205,7 @@ class MainWindow final : public QMainWindow {
   QAction* dark_ = nullptr;
   QList<QAction*> scales_;  // of texts
   QAction* cancel_ = nullptr;
+  QAction* versions_ = nullptr;
   EditorDesk* desk_ = nullptr;
   AnalysisDesk* analysis_ = nullptr;
   StageBuilder* builder_ = nullptr;

@@ -44,6 +44,7 @@ void MainWindow::openChallenge(const QString& subject) {
   });
   connectLater(page, &ChallengeRoom::nextWanted,
                [this](const std::optional<teaching::ListedItem>& next) { openCourseItem(next); });
+  connect(page, &ChallengeRoom::versionsWanted, this, &MainWindow::showVersions);
   connect(desk_, &EditorDesk::choiceWanted, page, &ChallengeRoom::toggleText);
   connect(page, &ChallengeRoom::sceneShown, this, [this](const QList<QAction*>& playActions) {
     play_->addActions(playActions);
@@ -60,7 +61,7 @@ void MainWindow::openCourseItem(const std::optional<teaching::ListedItem>& item)
 
 void MainWindow::leaveChallenge() {
   if (challenge_ == nullptr) return;
-  challenge_->session().finishTyping();
+  challenge_->session().leave();
   disconnect(challenge_, nullptr, this, nullptr);
   std::exchange(challenge_, nullptr)->deleteLater();
 }

@@ -55,6 +55,7 @@ void MainWindow::makeDesk(QWidget& centre) {
           });
   connect(desk_, &EditorDesk::incomplete, this, &MainWindow::showSketch);
   connect(desk_, &EditorDesk::newWanted, this, &MainWindow::openDraft);
+  connect(desk_, &EditorDesk::recoveryWanted, this, &MainWindow::restore);
   connect(desk_, &EditorDesk::failed, this, [this](const QString& why) { showFailure(why); });
   connect(builder_, &StageBuilder::failed, this, [this](const QString& why) { showFailure(why); });
   connectLater(builder_, &StageBuilder::variationWanted, [this](const QString& path) { vary(path); });

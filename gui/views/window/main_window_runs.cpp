@@ -141,6 +141,7 @@ void MainWindow::tellRoom() {
   room_->topBar().setWayBack(wayBack().tip);
   connectLater(&room_->topBar(), &TopBar::backWanted, [this] { goBack(); });
   room_->runList().addCommand(desk_->tools().save);
+  room_->runList().addCommand(versions_);
   connectLater(room_, &RunRoom::entryWanted, [this](const screens::RunList::Entry& entry) {
     runDocument(orderOf(entry.source), qt(entry.name), std::nullopt, entry.document);
   });

@@ -8,6 +8,7 @@
 #include <QTemporaryDir>
 #include <QTextDocument>
 
+#include "models/version_store.h"
 #include "views/common/look.h"
 
 namespace orrery::test {
@@ -20,6 +21,7 @@ class Sandbox {
     // Qt's file dialog stores its history in this format.
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, folder_.path());
     QSettings().clear();
+    gui::setVersionFolder(folder_.filePath("versions"));
     for (const char* scheme : {"file", "http", "https"})
       QDesktopServices::setUrlHandler(scheme, &links_, "baseUrlChanged");
     gui::Look::instance().setDark(false);
@@ -29,6 +31,7 @@ class Sandbox {
     for (const char* scheme : {"file", "http", "https"}) QDesktopServices::unsetUrlHandler(scheme);
     qputenv("TMPDIR", temporaryBefore_.toUtf8());
     QDir::setCurrent(currentBefore_);
+    gui::setVersionFolder({});
   }
   Sandbox(const Sandbox&) = delete;
   Sandbox& operator=(const Sandbox&) = delete;
