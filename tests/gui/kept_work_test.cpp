@@ -147,7 +147,7 @@ TEST_CASE("the changed runs, designs and marks that version 0.5.0 stored are mig
   CHECK(progressText(reworded, storedWork(reworded)) == "✓ Passed at price 1");
   CHECK(storedWork(reworded).hintsShown == 1);
   user.restart();
-  CHECK_THAT(user.versionNames(), Catch::UnorderedEquals(VersionNames{
+  CHECK_THAT(user.versionNames(), Catch::Matchers::UnorderedEquals(VersionNames{
                                       "Election: With seed 4", "Rush: Checked: 100 of 100", "Rush: Edit 2 of 3"}));
   CHECK_FALSE((QSettings().contains("keptRuns") || settings.contains("earlier")));
   user.listVersions(crashed);
