@@ -104,7 +104,7 @@ test_site() {
     # Simultaneous calls of xvfb-run can choose the same display.
     jobs=1
     # The other tests need parts of Puppeteer that tests/site/webkit.mjs lacks.
-    (($# > 0)) || files=(tests/site/{saved_work,links}_test.mjs)
+    (($# > 0)) || files=(tests/site/{saved_work,random_work,links}_test.mjs)
   elif (($# == 0)); then
     node tests/site/fingerprints.mjs build/web/module
     PYTHONPATH=tests/support python3 -B tests/site/secrets_test.py

@@ -24,7 +24,7 @@ set(renderers support colours shapes data events view playback pointing frames d
 orrery_page(ORRERY_PLAYER_PAGE player STYLES shared player
   MODULES ${renderers} run_scene space_time timeline narration inspector main address)
 orrery_page(ORRERY_LESSON_PAGE lesson/lesson STYLES shared lesson/text lesson/lesson
-  MODULES ${renderers} republished saved/entries saved/store saved/migration saved/results
+  MODULES ${renderers} republished saved/entries saved/entry_store saved/store saved/migration saved/results
           lesson/progress lesson/answers lesson/terms lesson/pace lesson/scene lesson/scenes lesson/question lesson/task
           lesson/cards lesson/worksheet lesson/live lesson/main)
 orrery_page(ORRERY_COURSE_PAGE lesson/course STYLES shared lesson/text)

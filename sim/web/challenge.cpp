@@ -58,7 +58,6 @@ Json on_challenge(const Json& request) {
   const challenge::Stage& opening = task.stages.at(challenge::opening_stage(task));
   return {{"name", request.at("challenge")},
           {"title", task.title},
-          {"source", task.source},
           {"start", task.start},
           {"hints", task.hints.size()},
           {"opening", {{"stage", opening.id}, {"seed", std::to_string(opening.seeds[0])}}}};

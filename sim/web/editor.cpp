@@ -79,7 +79,7 @@ void tell_editor(screens::Editor& editor, const Json& request) {
 
 // `work` has the members of TaskWork, as page/challenge.js names them.
 screens::TaskWork task_work_of(const Json& request, const challenge::Challenge& task) {
-  constexpr std::array<std::string_view, 5> kChecks{"none", "running", "current", "designChanged", "challengeChanged"};
+  constexpr std::array<std::string_view, 5> kChecks{"none", "running", "current", "edited", "stagesChanged"};
   const Json& work = request.at("work");
   const auto check = std::ranges::find(kChecks, work.at("check").get<std::string>());
   const auto stage = std::ranges::find(task.stages, request.at("stage").get<std::string>(), &challenge::Stage::id);

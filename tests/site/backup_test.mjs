@@ -25,7 +25,7 @@ test("one file restores all work, also that of a removed exercise, and replaces 
   await visit("b/index.html#exercise=echo");
   await user.sees("#notice", /no longer in the course/);
   await user.press("Your work");
-  const [all] = await user.sees("#saved-work", /.*echo\s+No longer.*Queues\s+Score: 1 of 1.*<b>mine.yaml.*/s);
+  const [all] = await user.sees("#saved-work", /.*echo\s+No longer.*Queues\s+Score: 1 of 1.*Unfinished\s+<b>mine.yaml.*/s);
   assert.deepEqual(await user.seriousFindings(), []);
   const backup = await user.download("spring-work.json");
   assert.match(await user.download("solution.py", "Download the files of echo"), /^#größe from/);
@@ -42,7 +42,7 @@ test("one file restores all work, also that of a removed exercise, and replaces 
   await user.sees("#backup-result", /another version.*: 1. Already here: 2/);
   assert.ok(await user.page.evaluate(() => window.wasAsked));
   await visit("a/index.html#exercise=echo");
-  await user.sees("#homework", /1 other version.*#größe/s);
+  await user.sees("#homework", /1 earlier version.*#größe/s);
 });
 
 test("work that a full storage refuses is in the download, and never replaces that of another tab", async t => {
@@ -64,7 +64,7 @@ test("work that a full storage refuses is in the download, and never replaces th
   });
   await user.press("Answer every request");
   await write("2");
-  await user.sees("#homework", /1 other version.*unseen/s);
+  await user.sees("#homework", /1 earlier version.*unseen/s);
 });
 
 test("a file with any invalid part is refused whole, with the reason", async t => {

@@ -34,25 +34,25 @@ test("a card claims a pass only for its own design and challenge, and the best d
   await user.press("Cashier at");
   await user.press("Remove");
   await user.sees("[data-id=budget]", /^0 of/);
-  await cards(/^[^✓]*Not checked · best design: 10 points at price 1[^]*Best design: .*\s+✓ Passed at price 1/);
+  await cards(/^[^✓]*Edited since this check · best design: 10 points at price 1[^]*Best design: .*\s+✓ Passed at price 1/);
   assert.deepEqual(await user.seriousFindings(), []);
   assert.match(await download("Download the files"), /workers: 1/);
   assert.equal(await download("Download the best design"), passing);
-  await user.press("Use this design");
+  await user.press("Use this version of");
   await user.sees("[data-id=budget]", /^1 of/);
-  await cards(/✓ Passed at price 1[^]*Other version/);
+  await cards(/✓ Passed at price 1[^]*Before you restored another version/);
   assert.equal(await download("Download the files"), passing);
   const backup = await user.download("spring-work.json", "Download all work");
 
   edit("two/rush.yaml", "at_least: 99%", "at_least: 1%");
   publish("b", "challenge: two/rush.yaml", HEAD);
   await visit("b/index.html#shelf=work");
-  assert.doesNotMatch(await cards(/Not checked · the challenge has changed/), /Passed/);
+  assert.doesNotMatch(await cards(/The challenge has changed since this check/), /Passed/);
   await visit("b/index.html#challenge=rush");
   await user.press("Cashier at");
   await user.press("Remove");
   await user.sees("[data-id=budget]", /^0 of/);
-  await cards(/Best design: .*\s+The challenge has changed/);
+  await cards(/Earlier versions\s+.*\s+The challenge has changed/);
   await visit("b/index.html#challenge=rush");
   await check(10);
   await cards(/✓ Passed at price 0/);
@@ -64,8 +64,8 @@ test("a card claims a pass only for its own design and challenge, and the best d
   await user.page.evaluate(() => Object.keys(localStorage).filter(key => key.includes(":version:"))
     .forEach(key => localStorage.removeItem(key)));
   const { entries, ...head } = JSON.parse(backup);
-  await user.openFile("best.json", JSON.stringify({ ...head, entries: entries.filter(({ kind }) => kind === "best") }),
+  await user.openFile("best.json", JSON.stringify({ ...head, entries: entries.filter(({ kind }) => kind === "version") }),
     "#backup-file");
-  await user.sees("#backup-result", /Kept as another version/);
+  await user.sees("#backup-result", /Entries restored/);
   assert.ok(await hasVersion());
 });

@@ -61,7 +61,7 @@ test("check a program, watch it fail, correct it, and hand it in", async t => {
 });
 
 test("a project's modules are handed in as one archive, which can be opened again", async t => {
-  const user = await visit(t, "sharded-store", { prepare: () => Object.assign(window, { prompt: () => "raft", confirm: () => true }) });
+  const user = await visit(t, "sharded-store", { prepare: () => Object.assign(window, { prompt: () => "raft" }) });
   await user.press("Add a module");
   await user.enter("#code .cm-content", "TERM = 7");
   await user.download("sharded-store.zip");

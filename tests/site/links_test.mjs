@@ -77,14 +77,14 @@ test("the addresses, links and saved work of 0.4.0 keep working, and its entries
   await reload();
   await user.sees("#code", /111 #released/);
   await follow(user, "#shelf=drafts");
-  assert.doesNotMatch((await user.sees("#saved-work", /.*Drafts.*/s))[0], /foreign|Other version/);
+  assert.doesNotMatch((await user.sees("#saved-work", /.*Drafts.*/s))[0], /foreign|earlier edition/);
   const stored = await user.page.evaluate(() => ({ ...localStorage }));
   for (const [key, value] of Object.entries(RELEASED.storage)) assert.equal(stored[key], value);
 
   // A tab that still runs 0.4.0 saves again.
   await store({ [`orrery-homework:/${moodleFolder(1)}/echo`]: JSON.stringify({ "solution.py": "late" }) });
   await visit(`${site}/index.html#exercise=echo`);
-  await user.sees("#homework", /1 other version.*111 #released/s);
+  await user.sees("#homework", /2 earlier versions.*111 #released/s);
 });
 
 test("a scenario of 0.4.0 keeps its address when the upgrade also adds one above it", async t => {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { isDeepStrictEqual } from "node:util";
 import { openCampus } from "./campus.mjs";
 
 // Both were recorded from that page in Chromium, at the folder "a". `course` has the files of the lecturer.
@@ -24,12 +25,20 @@ async function openReleasedCourse(t) {
   return campus;
 }
 
-/** Checks that "Your work" lists each item, and that a new backup has every released entry. */
+/** Checks that "Your work" lists each item, and that a new backup has the content of every released entry. */
 async function assertHasAllWork(user) {
   const [listed] = await user.sees("#saved-work", /.*Drafts.*/s);
   for (const card of [/Answer every request\s+solution.py, helper.py.*\s+Last check: 10 of 10/, /Passed at price 1/,
-    /Other version: A <b>rush/, /Queues\s+Score: \d of 1/, /Drafts\s+own.one\/service/]) assert.match(listed, card);
-  assert.deepEqual(JSON.parse(await user.download("spring-work.json", "Download all work")).entries, entries);
+    /Earlier versions\s+A <b>rush/, /Queues\s+Score: \d of 1/, /Drafts\s+Service one/]) assert.match(listed, card);
+  const migrated = JSON.parse(await user.download("spring-work.json", "Download all work")).entries;
+  const valuesOf = kind => migrated.filter(entry => entry.kind === kind).map(({ value }) => value);
+  const hasVersion = matches => assert.ok(valuesOf("version").some(matches));
+  for (const { kind, name, value } of entries) {
+    if (kind === "version") hasVersion(({ work }) => isDeepStrictEqual(work, value));
+    else if (kind === "best")
+      hasVersion(({ work, check }) => work["design.yaml"] === value.text && check.points === value.points && check.price === value.price);
+    else assert.deepEqual({ ...migrated.find(entry => entry.kind === kind && entry.name === name).value, exercise: 0 }, { ...value, exercise: 0 });
+  }
 }
 
 test("the homework, design, answers, draft and link of d752f762 open with their results", async t => {

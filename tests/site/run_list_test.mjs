@@ -37,7 +37,12 @@ test("each crash gives a named run, which the list, Compare runs and Continue of
   await user.press("Compare runs");
   await user.sees("#differences table", /Original\s+With two crashes/);
 
-  for (const label of ["‹ Back", "Continue", "leader-election/first-failover"]) await user.press(label);
+  // A look at the original leaves the draft as it is.
+  await user.chooseRun("Original");
+  assert.equal(await user.ran(twice), original);
+  for (const label of ["‹ Back", "Continue"]) await user.press(label);
+  assert.doesNotMatch((await user.sees("#saved-work", /^Drafts\s+.* · With two crashes[^]*/))[0], /Edited[^]*Edited/);
+  await user.press("Leader election");
   assert.equal(await user.ran(), twice);
   await user.press("‹ Back");
   await user.sees("#shelf-title", /Your work/);

@@ -38,7 +38,7 @@ test("a page that returns from the back-forward cache shows the newer homework, 
   await user.sees("#notice", /Another tab/);
   await user.sees("#code", /222 unseen/);
   for (const text of [/3222 111/, /222 unseen/]) {
-    for (const label of ["1 other version", "Use this version"]) await user.press(label);
+    for (const label of ["Your work", "Use this version"]) await user.press(label);
     await user.sees("#code", text);
   }
 });

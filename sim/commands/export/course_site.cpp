@@ -27,6 +27,8 @@
 #include "output/digest.h"
 #include "output/output_folder.h"
 #include "scenario/document/text_file.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
 #include "scenario/library.h"
 #include "teaching/challenge/solutions.h"
 #include "teaching/course/catalog.h"
@@ -74,6 +76,9 @@ std::string base64_of(const std::string& bytes) {
       .append((3 - bytes.size() % 3) % 3, '=');
 }
 
+// The checks that version 0.5.0 stored have a checksum of this layout (web/page/released_checks.js).
+std::string in_standard_layout(const std::string& yaml) { return document_yaml(parse_map(yaml).value_or(empty_map())); }
+
 // On one line.
 std::string first_sentence(std::string text) {
   std::ranges::replace(text, '\n', ' ');
@@ -120,7 +125,7 @@ class ModuleFiles {
       add(folder / stage.file, one.folder / stage.file, copies);
       add_inputs(stage.text, (folder / stage.file).parent_path(), copies);
     }
-    files_[folder / exercise::kExerciseFile] = required(copies.of(file));
+    files_[folder / exercise::kExerciseFile] = in_standard_layout(required(copies.of(file)));
     if (handout.contains(exercise::kFrozenFile))
       add(folder / exercise::kFrozenFile, handout.at(exercise::kFrozenFile), copies);
     if (handout.contains(exercise::kTaskFile)) add_with_links(exercise::kTaskFile, handout, folder, copies);
@@ -130,7 +135,7 @@ class ModuleFiles {
 
   void add_challenge(const challenge::Challenge& one, const std::string& site_name) {
     add(fs::path(kModuleLibrary) / "challenges" / (site_name + ".yaml"), one.path,
-        exercise::challenge_for_students(one));
+        in_standard_layout(exercise::challenge_for_students(one)));
   }
 
   Json json() const {
@@ -250,6 +255,7 @@ class Content {
     for (const exercise::Stage& stage : one.stages) stages += (stages.empty() ? "" : " · ") + stage.title;
     const auto& taught = one.stages.front().scenario.patterns;
     return {{"name", name},
+            {"stagesDigest", required(exercise::stages_digest(one))},
             {"title", one.title},
             {"summary", stages},
             {"pattern", taught.empty() ? "" : taught.front()},
@@ -261,10 +267,8 @@ class Content {
   Json add(const challenge::Challenge& one, std::size_t index) {
     const std::string& name = names.item(index);
     files.add_challenge(one, name);
-    std::int64_t points = 0;
-    for (const challenge::Stage& stage : one.stages) points += stage.points;
     return {{"name", name},
-            {"points", points},
+            {"stagesDigest", exercise::stages_digest(one)},
             {"title", one.title},
             {"summary", first_sentence(one.brief)},
             {"pattern", ""},

@@ -103,6 +103,22 @@ tl::expected<std::string, std::string> graded_definition(const Exercise& exercis
   return text;
 }
 
+// A stored revision includes this prose, so remove_prose() cannot omit it.
+void remove_scenario_prose(YamlNode& section) {
+  remove_prose(section);
+  for (const char* key : {"patterns", "terms", "story", "result", "knobs", "show", "hint"}) erase(section, key);
+  std::erase_if(section.entries, [](const YamlEntry& entry) { return entry.key.starts_with("x-"); });
+  if (YamlEntry* start = section.find("start")) remove_scenario_prose(start->value);
+  for (const char* key : {"stages", "goals", "variants", "expect"})
+    if (YamlEntry* list = section.find(key)) std::ranges::for_each(list->value.items, remove_scenario_prose);
+}
+
+std::string without_any_prose(const std::string& yaml) {
+  YamlNode root = parse_map(without_returns(yaml)).value_or(YamlNode());
+  remove_scenario_prose(root);
+  return canonical_yaml(root);
+}
+
 std::string main_text(const Exercise& exercise) {
   return exercise.challenge ? exercise.challenge->source : read_text_file(exercise_file(exercise.name)).value_or("");
 }
@@ -141,6 +157,20 @@ std::string with_original_digest(const std::string& copy, const Exercise& origin
 std::string with_original_digest(const std::string& copy, const challenge::Challenge& original) {
   return with_copy_key(copy, challenge_definition(copy),
                        digest_for(challenge_definition(original.source), original.source));
+}
+
+std::string stages_digest(const challenge::Challenge& challenge) {
+  return short_digest(without_any_prose(challenge.source));
+}
+
+tl::expected<std::string, std::string> stages_digest(const Exercise& exercise) {
+  const auto stage_without_prose = [&](const fs::path& file) -> std::optional<std::string> {
+    for (const Stage& stage : exercise.stages)
+      if (file == exercise.folder / stage.file) return without_any_prose(stage_definition(stage.written));
+    return std::nullopt;
+  };
+  if (exercise.challenge) return stages_digest(*exercise.challenge);
+  return graded_definition(exercise, stage_without_prose).map(short_digest);
 }
 
 std::string frozen_file_text(const Revision& revision) {

@@ -1,6 +1,6 @@
 // The file that holds all of a student's work for a course. It is untrusted input.
-import { isValidEntry } from "../../export/player/saved/entries.js";
-import { isSameJson } from "../../export/player/saved/store.js";
+import { isValidEntry, itemOf } from "../../export/player/saved/entries.js";
+import { isSameJson } from "../../export/player/saved/entry_store.js";
 
 /** @typedef {import("../../export/player/saved/entries.js").Entry} Entry */
 /** @typedef {{course: string, title: string, entries: Entry[]}} Backup */
@@ -45,10 +45,13 @@ export function readBackup(bytes) {
  */
 export function restoreEntries(store, entries) {
   const outcomes = entries.map(entry => {
-    const present = store.read(entry.kind, entry.name);
-    if (store.add(entry) !== entry.name) return "Kept as another version, because this browser has other text";
-    if (!isSameJson(present, store.read(entry.kind, entry.name))) return "Entries restored";
-    return isSameJson(present, entry.value) ? "Already here" : "Answers and points left as this browser has them";
+    const { kind, name, value } = entry, present = store.read(kind, name);
+    const hadVersion = kind === "version" && store.findVersion(value.of, itemOf(name), value.work);
+    const added = store.add(entry, "From a backup");
+    if (kind === "version") return hadVersion ? "Already here" : "Entries restored";
+    if (added !== name) return "Kept as another version, because this browser has other text";
+    if (!isSameJson(present, store.read(kind, name))) return "Entries restored";
+    return isSameJson(present, value) ? "Already here" : "Answers and points left as this browser has them";
   });
   const counts = [...new Set(outcomes)].map(text => `${text}: ${outcomes.filter(one => one === text).length}.`);
   return counts.join(" ") || "The file contains no work.";

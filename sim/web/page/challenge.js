@@ -4,21 +4,20 @@ import { DESIGN_FILE } from "../../export/player/saved/entries.js";
 import { element, setText } from "../../export/player/support.js";
 import { show, view } from "../../export/player/view.js";
 import { DesignCheck } from "./challenge_check.js";
-import { DesignWork, downloadDesign } from "./challenge_work.js";
-import { notify, setReason, showTab } from "./controls.js";
+import { download, notify, setReason, showTab } from "./controls.js";
 import { courseItem, nextInCourse, store } from "./course.js";
-import { currentText, undoEdit } from "./editor.js";
-import { editorLink, EditorPanel, finishEditing, tellEditor } from "./editor_link.js";
+import { currentText, replaceText, undoEdit } from "./editor.js";
+import { editorLink, EditorPanel, tellEditor } from "./editor_link.js";
 import { deskEngine } from "./engine.js";
 import { setWayBack } from "./history_steps.js";
 import { readScenarioFile } from "./scenario_file.js";
 import { openDocument, rerun, session } from "./session.js";
 import { onSpotClick } from "./spots.js";
-import { hasUnsavedWork, storedPrograms } from "./work.js";
+import { hasUnsavedWork, Homework, KEPT_NOTE, storedPrograms } from "./work.js";
 
 /**
  * `moment` is the time of the watched stage's trouble, at which the effect of an edit is shown.
- * @typedef {{challenge: import("./types.js").Challenge, work: DesignWork, check: DesignCheck, moment?: number}} OpenChallenge
+ * @typedef {{challenge: import("./types.js").Challenge, work: Homework, check: DesignCheck, moment?: number}} OpenChallenge
  */
 
 // Playback skips this much, because the start of the nodes would play in slow motion.
@@ -34,9 +33,8 @@ const hintsSeen = ({ challenge }) => Math.min(store.read("hints", challenge.name
 
 /** @param {OpenChallenge} screen @returns {object} as task_work_of() reads it */
 function describeWork(screen) {
-  const { challenge: { name }, check } = screen, best = check.best(), { stages, withoutForbidden } = check.result() ?? {};
-  const next = nextInCourse("challenge", name);
-  return { check: check.state(), grade: { stages, withoutForbidden }, hints: hintsSeen(screen), best: best && { ...best, isCurrent: true },
+  const { name } = screen.challenge, { state, check } = screen.check.result(), next = nextInCourse("challenge", name);
+  return { check: state, grade: { stages: check?.stages, withoutForbidden: check?.withoutForbidden }, hints: hintsSeen(screen), best: screen.check.best(),
     next: next?.title ?? "", nextType: next?.type ?? "", isStored: !hasUnsavedWork(name) };
 }
 
@@ -65,9 +63,24 @@ function watch(screen, { stage, seed }) {
   element("design-stage").scrollIntoView({ block: "start" });
 }
 
+/** @param {Homework} work */
+const showDesign = work => replaceText(work.files()[DESIGN_FILE]);
+
+/** @param {OpenChallenge} screen @param {string} text @param {string} reason names the version of the present design */
+function replaceDesign({ work }, text, reason) {
+  if (text === currentText()) return notify("This design is already shown.");
+  notify("");
+  const isKept = Boolean(work.seen);
+  work.replace({ [DESIGN_FILE]: text }, reason);
+  showDesign(work);
+  if (isKept) notify(KEPT_NOTE);
+}
+
 function onEdited() {
   if (!opened) return;
-  opened.work.save();
+  const { work } = opened;
+  // The editor is still reporting its change.
+  if (!work.edit({ [DESIGN_FILE]: currentText() })) queueMicrotask(() => showDesign(work));
   pause();
   session.next = { at: opened.moment };
   refresh();
@@ -104,7 +117,7 @@ async function scrollToPart(which) {
 
 /** @param {OpenChallenge} screen */
 async function runCheck({ check }) {
-  await finishEditing();
+  await tellEditor({ cancel: true });
   // Playback would compete with the check for a processor.
   pauseAtTrouble();
   revealPanel();
@@ -116,7 +129,7 @@ async function runCheck({ check }) {
 async function showNextHint(screen) {
   revealPanel();
   store.write("hints", screen.challenge.name, { count: Math.min(hintsSeen(screen) + 1, screen.challenge.hints) });
-  await finishEditing();
+  await tellEditor({ cancel: true });
   await scrollToPart("hintId");
 }
 
@@ -126,11 +139,11 @@ const WISHES = {
   stopCheck: ({ check }) => check.running?.life.abort(),
   showHint: showNextHint,
   watch,
-  restoreBest(screen) {
-    screen.work.replace(screen.check.best()?.text ?? currentText());
+  async restoreBest(screen) {
+    replaceDesign(screen, screen.check.best()?.text ?? currentText(), "Before you restored the best design");
     return runCheck(screen);
   },
-  saveBest: ({ check }) => downloadDesign(check.best()?.text),
+  saveBest: ({ check }) => download(DESIGN_FILE, check.best()?.text ?? currentText()),
   goOn: ({ challenge }) => location.href = nextInCourse("challenge", challenge.name)?.href ?? "#",
   listChallenges: () => location.hash = "shelf=challenges",
 };
@@ -139,19 +152,20 @@ const WISHES = {
 export async function openChallenge(options) {
   const name = options.get("challenge") ?? "", fragment = location.hash;
   if ([...options].length > 1) throw new Error("This link cannot be opened: a link to a challenge has only the key 'challenge'.");
-  if (!courseItem("challenge", name))
+  const item = courseItem("challenge", name);
+  if (!item)
     throw new Error(`This site has no challenge '${name.slice(0, 40)}'.`
       + (name && storedPrograms(name).length ? " Your design is under “Your work”." : ""));
   notify("Loading the challenge…");
   const challenge = await deskEngine().ask("challenge", { challenge: name });
   if (fragment !== location.hash) return;
   notify("");
-  const work = new DesignWork(challenge);
+  const work = new Homework(name, { [DESIGN_FILE]: challenge.start });
   document.body.classList.add("at-challenge");
   setWayBack("#shelf=challenges");
-  openDocument({ scenario: DESIGN_FILE, variant: "", text: work.storedText() }, undefined, { challenge: name, ...challenge.opening });
+  openDocument({ scenario: DESIGN_FILE, variant: "", text: work.files()[DESIGN_FILE] }, undefined, { challenge: name, ...challenge.opening });
   view.isCovered = false;
-  opened = { challenge, work, check: new DesignCheck(challenge, refresh) };
+  opened = { challenge, work, check: new DesignCheck(item, work, refresh) };
   setText(element("challenge-title"), document.title = challenge.title);
   refresh();
 }
@@ -166,19 +180,19 @@ export function leaveChallenge() {
 /** @param {File} file such as Save writes */
 export async function importDesign(file) {
   const mine = opened, text = await readScenarioFile(file);
-  if (mine === opened) mine?.work.replace(text);
+  if (mine && mine === opened) replaceDesign(mine, text, "Before you opened " + file.name);
 }
 
 /** @type {Record<string, (screen: OpenChallenge) => unknown>} */
 const ACTIONS = {
   "design-undo": undoEdit,
-  "design-reset": ({ work }) => work.replace(work.start),
+  "design-reset": screen => replaceDesign(screen, screen.challenge.start, "Before Start again"),
   "design-close-text": () => showTab(""),
-  "design-download": () => finishEditing().then(() => downloadDesign()),
+  "design-download": ({ work }) => tellEditor({ cancel: true }).then(() => work.download()),
   "analyse": pauseAtTrouble,
 };
 
-for (const [id, action] of Object.entries(ACTIONS)) element(id).onclick = () => opened && action(opened);
+for (const [id, action] of Object.entries(ACTIONS)) element(id).onclick = async () => opened && action(opened);
 editorLink.members = () => opened ? { work: describeWork(opened) } : {};
 editorLink.listeners.push(draw);
 onSpotClick(spot => {
@@ -188,7 +202,7 @@ onSpotClick(spot => {
 addEventListener("edited", onEdited);
 addEventListener("ran", onRan);
 store.watch(() => {
-  opened?.work.refresh();
+  if (opened?.work.refresh()) showDesign(opened.work);
   refresh();
 });
 addEventListener("keydown", event => {

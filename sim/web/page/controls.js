@@ -81,7 +81,8 @@ export function setReason(control, reason, tip = control.dataset.tip ?? control.
   control.setAttribute("aria-disabled", String(Boolean(reason)));
 }
 
-addEventListener("click", event => {
+// On the document, so that a value that is being typed can first enable the control (typed_field.js).
+document.addEventListener("click", event => {
   const control = event.target instanceof Element && event.target.closest("[aria-disabled=true]");
   if (!(control instanceof HTMLElement)) return;
   event.stopPropagation();

@@ -2,11 +2,10 @@
 // history, so one step back always leads to the user's document.
 import { view } from "../../export/player/view.js";
 import { shownTab, showTab } from "./controls.js";
-import { replaceText } from "./editor.js";
 import { showFirstHarm } from "./first_harm.js";
 import { amendStep, pushStep } from "./history_steps.js";
 import { fragmentOf } from "./link.js";
-import { chooseVariant, currentOrder, keptDocument, resumeDocument, session, startCopy } from "./session.js";
+import { chooseVariant, currentOrder, keptDocument, lookAtText, resumeDocument, session, startCopy } from "./session.js";
 
 /** @typedef {import("./session.js").ShownRun["order"]} Order */
 
@@ -40,7 +39,7 @@ function returnTo(document) {
 /** @param {Order} order of the open document */
 function showOrder({ text, variant }) {
   if (variant !== session.variant) chooseVariant(variant);
-  if (text !== currentOrder().text) replaceText(text);
+  if (text !== currentOrder().text) lookAtText(text);
 }
 
 /** @param {{order: Order, name: string, at?: number, plays: boolean}} copy without `at`, it is shown at its first harm */

@@ -1,9 +1,9 @@
 // The course of this site, which `orrery export --to site` has written into the page.
-import { checksumOf } from "../../export/player/saved/entries.js";
+import { itemOf } from "../../export/player/saved/entries.js";
 import { openWorkStore } from "../../export/player/saved/migration.js";
 import { hasSeen, itemToDo, lessonScore, markSeen } from "../../export/player/saved/results.js";
 import { element, make } from "../../export/player/support.js";
-import { designProgress } from "./design_progress.js";
+import { hasPassed, homeworkProgress, markOf } from "./marks.js";
 import { fromBase64 } from "./streams.js";
 
 /**
@@ -16,7 +16,7 @@ import { fromBase64 } from "./streams.js";
  * @property {string} pattern may be empty
  * @property {string} href relative to index.html
  * @property {import("../../export/player/saved/results.js").ScoredQuestion[]} [questions] of a lesson
- * @property {number} [points] of all stages of a challenge
+ * @property {string} [stagesDigest] of an exercise or a challenge; its prose does not change it
  */
 
 /**
@@ -57,6 +57,8 @@ export const challengeItems = [...new Map(allItems.filter(({ type }) => type ===
 
 /** @param {CourseItem["type"]} type @param {string} name */
 export const courseItem = (type, name) => allItems.find(item => item.type === type && item.name === name);
+/** @param {string} name of an exercise, of a challenge, or of one of their entries */
+export const homeworkItem = name => courseItem("exercise", itemOf(name)) ?? courseItem("challenge", itemOf(name));
 
 /**
  * Of an item that the course lists twice, the first place counts.
@@ -83,10 +85,6 @@ export function presentName(name) {
     ?? (namesakes.length === 1 ? namesakes[0] : name);
 }
 
-/** @param {string} name @returns {string} the checksum of the challenge's text, as its checks store it */
-export const challengeChecksum = name =>
-  checksumOf(new TextDecoder().decode(courseFiles[`/share/orrery/scenarios/challenges/${name}.yaml`]));
-
 /** @param {string} name */
 function lessonProgress(name) {
   const questions = courseItem("lesson", name)?.questions ?? [], { answered, right } = lessonScore(store, name, questions);
@@ -99,30 +97,26 @@ function lessonProgress(name) {
   return saved ? `${saved} ${saved > 1 ? "answers" : "answer"} saved` : "";
 }
 
-/** @param {CourseItem["type"]} type @param {string} name @returns {string} empty without a check or an answer */
-export function progressOf(type, name) {
-  if (type === "lesson") return lessonProgress(name);
-  if (type === "scenario") return hasSeen(store, name) ? "Opened" : "";
-  const check = store.read("check", name);
-  if (type === "exercise") return check ? "Last check: " + check.status : "";
-  return designProgress({ homework: store.read("homework", name), check, best: store.read("best", name) }, challengeChecksum(name));
+/** @param {CourseItem} item @returns {string} empty without any work */
+export function progressOf(item) {
+  if (item.type === "scenario") return hasSeen(store, item.name) ? "Opened" : "";
+  return item.type === "lesson" ? lessonProgress(item.name) : homeworkProgress(item);
 }
 
 /**
  * A scenario has no result, so it is never done.
  * @param {CourseItem} item
  */
-export function isDone({ type, name, questions = [], points }) {
+function isDone(item) {
+  const { type, name, questions = [] } = item;
   if (type === "lesson") return questions.length ? lessonScore(store, name, questions).answered === questions.length : hasSeen(store, name);
-  if (type === "exercise") return Boolean(store.read("check", name)?.stages.every(({ status }) => status === "passed"));
-  const best = type === "challenge" && store.read("best", name);
-  return Boolean(best && best.points === points && best.challenge === challengeChecksum(name));
+  return type !== "scenario" && hasPassed(markOf(item));
 }
 
 /** @param {CourseItem} item @param {string} label */
-const labelledTile = ({ type, name, title, summary, extent, href }, label) => Object.assign(
-  make("a", "tile " + type, make("small", "", [label, type, extent].filter(Boolean).join(" · ")), make("b", "", title),
-    make("span", "", summary), make("span", "progress", progressOf(type, name))), { href });
+const labelledTile = (item, label) => Object.assign(
+  make("a", "tile " + item.type, make("small", "", [label, item.type, item.extent].filter(Boolean).join(" · ")), make("b", "", item.title),
+    make("span", "", item.summary), make("span", "progress", progressOf(item))), { href: item.href });
 
 /** @param {CourseItem} item */
 export function itemTile(item) {

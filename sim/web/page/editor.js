@@ -61,9 +61,15 @@ function showHistory() {
   for (const id of ["redo", "edit-redo"]) setReason(element(id), redoDepth(editor.state) ? "" : "There is nothing to redo.");
 }
 
+/** Whether the user has selected the whole text, and has deleted or replaced it. @param {import("@codemirror/view").ViewUpdate} update */
+export const replacesAll = ({ docChanged, startState: { selection: { main }, doc }, transactions }) =>
+  docChanged && !main.empty && main.to - main.from === doc.length && !transactions.some(one => one.isUserEvent(BY_CONTROL));
+
+export const BEFORE_REPLACING_ALL = "Before you replaced the whole text";
+
 /**
  * Starts a document with an empty history. The window gets the event "edited" after each change.
- * @param {string} doc @param {(isTyped: boolean) => void} onChange
+ * @param {string} doc @param {(isTyped: boolean, replaced?: string) => void} onChange gets the previous text if all of it was replaced
  */
 export function openText(doc, onChange) {
   const language = yaml();
@@ -71,10 +77,12 @@ export function openText(doc, onChange) {
     basicSetup, language, language.language.data.of({ autocomplete: complete }), lintGutter(), written, EditorView.lineWrapping,
     EditorView.contentAttributes.of({ "aria-label": "Scenario text", tabindex: "0" }),
     syntaxHighlighting(HighlightStyle.define([{ tag: tags.propertyName, class: "serving" }, { tag: tags.comment, class: "quiet" }])),
-    EditorView.updateListener.of(({ docChanged, transactions }) => {
+    EditorView.updateListener.of(update => {
       showHistory();
-      if (docChanged) onChange(transactions.some(one => one.isUserEvent("input") || one.isUserEvent("delete")));
-      if (docChanged) dispatchEvent(new Event("edited"));
+      if (!update.docChanged) return;
+      onChange(update.transactions.some(one => one.isUserEvent("input") || one.isUserEvent("delete")),
+        replacesAll(update) ? update.startState.doc.toString() : undefined);
+      dispatchEvent(new Event("edited"));
     }),
   ] }));
   editor.dispatch({ selection: { anchor: settingsStart(currentText()) } });

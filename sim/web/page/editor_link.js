@@ -57,12 +57,6 @@ export function tellEditor(event = {}) {
 
 export const isEditorBusy = () => Boolean(editorLink.answer?.isPlacing || editorLink.answer?.items.some(({ isOpen }) => isOpen));
 
-/** @returns {Promise<unknown>} once a value that was being typed is in the text, and the form is closed */
-export function finishEditing() {
-  if (document.activeElement instanceof HTMLElement && document.activeElement.closest(".setting")) document.activeElement.blur();
-  return tellEditor({ cancel: true });
-}
-
 /** Draws a view of the editor in the elements NAME-head, NAME-body and NAME-foot. */
 export class EditorPanel {
   /** @param {string} name */

@@ -2,7 +2,7 @@
 import { clamp, element } from "../../export/player/support.js";
 import { courseFiles } from "./course.js";
 import { fromBase64, gunzipStream } from "./streams.js";
-import { exerciseOf, workOf } from "./work.js";
+import { exerciseOf, Homework } from "./work.js";
 
 /** @typedef {import("./types.js").Answers} Answers */
 
@@ -99,7 +99,7 @@ export class Engine {
   async bind({ scenario, variant, text }) {
     const exercise = exerciseOf(scenario);
     if (!exercise) return;
-    await this.submit(workOf(await this.ask("exercise", { exercise })));
+    await this.submit(new Homework(exercise, (await this.ask("exercise", { exercise })).skeletons).files());
     await this.ask("bind", { scenario, variant, text, exercise });
   }
 

@@ -1,6 +1,7 @@
 // The label and the control of a field in a presenter's view. Each value is reported as soon as it is entered.
 import { make, setText } from "../../export/player/support.js";
 import { button, chooser } from "./controls.js";
+import { trackCommit } from "./typed_field.js";
 
 /** @typedef {import("./types.js").Field} Field */
 /** @typedef {(value: string, insists: boolean) => Promise<unknown> | void} Enter */
@@ -42,7 +43,7 @@ export class FieldControl {
   async enter(value, insists) {
     this.isTyped = false;
     ++this.unanswered;
-    await Promise.allSettled([this.report(value, insists)]);
+    await Promise.allSettled([trackCommit(Promise.resolve(this.report(value, insists)))]);
     --this.unanswered;
     this.showValue();
   }
@@ -56,11 +57,12 @@ export class FieldControl {
     if (this.list) this.list.value = value;
   }
 
-  /** @param {Field} field @param {string} name @param {string} help */
-  update(field, name, help) {
+  /** @param {Field} field @param {string} name @param {string} help @param {string} error empty unless the value was refused */
+  update(field, name, help, error) {
     if (field.value !== this.field.value) this.isTyped = false;
     this.field = field;
     setText(this.label, name);
+    this.input.setCustomValidity(error);
     this.input.setAttribute("aria-description", this.label.title = help);
     if (this.input instanceof HTMLInputElement && field.control === "text") this.input.placeholder = field.fallback;
     for (const stepper of this.steppers) stepper.hidden = field.control !== "text" || !field.more;

@@ -23,17 +23,18 @@ import { fragmentOf, isCutAddress, linkOf } from "./link.js";
 import { connectMenu } from "./menu.js";
 import "./phone.js";
 import { showProgram } from "./program_tab.js";
-import { readScenarioFile } from "./scenario_file.js";
-import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, session, stopRun } from "./session.js";
+import { fileNameOf, readScenarioFile } from "./scenario_file.js";
+import { closeDocument, currentOrder, isCurrent, keepVersion, openDocument, openNew, rerun, session, stopRun } from "./session.js";
 import { limitLoad, showSettings } from "./settings_tab.js";
 import { showStartScreen } from "./start_screen.js";
 import { paintPictures } from "./thumbnails.js";
 import { hasTraces, importTraces, showImport } from "./trace_import.js";
+import { afterTyping, commitTyping, hasPendingValue } from "./typed_field.js";
 import { showVerdict } from "./verdict.js";
 import { importWork } from "./work_editor.js";
 import { restoreWork } from "./work_shelf.js";
 
-const reloadIfRepublished = followRepublishing(() => !store.unsaved.size);
+const reloadIfRepublished = followRepublishing(() => !store.unsaved.size && !hasPendingValue());
 
 async function openAddress() {
   const fragment = location.hash, options = new URLSearchParams(fragment.slice(1));
@@ -44,7 +45,7 @@ async function openAddress() {
   if (draft) {
     amendStep({ draft: draft.name }, "#text=");
     const { scenario, variant, text } = draft.value;
-    return openDocument({ scenario: presentName(scenario), variant, text }, draft);
+    return openDocument({ scenario: presentName(scenario), variant: options.get("variant") ?? variant, text }, draft);
   }
   closeDocument();
   showStartScreen(options.get("shelf") ?? "");
@@ -67,6 +68,14 @@ function followAddress() {
     const message = messageOf(error), isCut = message && !message.includes("cut short") && isCutAddress(location.hash);
     complain(isCut ? "This link may have been cut short.\n" + message : error);
   });
+}
+
+// The browser's own Back cannot be postponed. The commit writes to the present step of the history, so that is put back.
+async function commitAndFollow() {
+  const { state } = history, { href } = location, error = await commitTyping();
+  history.replaceState(state, "", href);
+  followAddress();
+  if (error) notify(error, true);
 }
 
 async function copyLink() {
@@ -111,14 +120,15 @@ function showNextInCourse() {
 }
 
 function saveScenario() {
-  const name = session.link.scenario.replace(/^.*\/|\.ya?ml$/g, "") + ".yaml";
+  const name = fileNameOf(session.link.scenario);
+  keepVersion("Saved as " + name);
   download(name, currentText());
   notify(`Saved as ${name} among your downloads`);
 }
 
 /** @type {Record<string, () => unknown>} */
 const ACTIONS = {
-  "new": () => { openNew("my-system.yaml", gallery.template); showTab("build-tab"); },
+  "new": () => { openNew("my-system.yaml", gallery.template, false); showTab("build-tab"); },
   "open": () => element("file").click(),
   "show-import": showImport,
   "show-start": () => location.hash = "",
@@ -156,7 +166,8 @@ addEventListener("drop", event => {
   if (!event.dataTransfer?.files.length) return;
   event.preventDefault();
   event.stopPropagation();
-  openFiles(Array.from(event.dataTransfer.files)).catch(complain);
+  const files = Array.from(event.dataTransfer.files);
+  afterTyping(() => openFiles(files)).catch(complain);
 }, { capture: true });
 addEventListener("keydown", event => {
   if ((!view.run && !isBuilding()) || (event.target instanceof Element && event.target.closest("input:not([type=range]), select, dialog, .cm-editor"))) return;
@@ -165,6 +176,11 @@ addEventListener("keydown", event => {
   if (!action || (action === "inject" && session.task)) return;
   event.preventDefault();
   ACTIONS[action]();
+});
+addEventListener("keydown", event => {
+  if (!session.document || session.task || !(event.ctrlKey || event.metaKey) || event.key !== "s") return;
+  event.preventDefault();
+  saveScenario();
 });
 addEventListener("checked", () => session.outline && showSettings(session.outline));
 for (const listener of [showProgram, showNextInCourse]) addEventListener("ran", listener);
@@ -177,7 +193,8 @@ addEventListener("unhandledrejection", event => {
   event.preventDefault();
   complain(event.reason);
 });
-for (const listener of [followAddress, reloadIfRepublished]) addEventListener("popstate", listener);
+addEventListener("popstate", () => hasPendingValue() ? commitAndFollow() : followAddress());
+addEventListener("popstate", reloadIfRepublished);
 // A tab can stay open for weeks. An editor is not reloaded under the student's hands.
 document.addEventListener("visibilitychange", () => {
   if (!document.hidden && document.body.matches(".at-start:not(.at-homework)")) reloadIfRepublished();

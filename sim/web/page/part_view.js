@@ -58,7 +58,8 @@ function createTile({ id, isDraggable }, { act, makeDraggable }) {
 function createField({ id, text }, field, { enter }) {
   const control = new FieldControl(field, text, (value, insists) => enter?.(id, value, insists)), box = make("div", "");
   return { node: make("div", "", control.node, box), label: control.label, box,
-    updateOwn: part => control.update(part.field ?? field, part.text, part.tip) };
+    updateOwn: part => control.update(part.field ?? field, part.text, part.tip,
+      part.parts.find(inner => inner.id.startsWith("error/"))?.text ?? "") };
 }
 
 /** @param {Part} part @param {Actions} actions @returns {Drawn} */

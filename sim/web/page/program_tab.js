@@ -39,7 +39,7 @@ export async function showProgram() {
   if (!name || !shown) return;
   const { reason: ownReason, at, warnings, prints } = await shown.engine.ask("program", { result: shown.result });
   // That of Check also has the hints.
-  const reason = (!session.draft && checkedReason(link)) || ownReason;
+  const reason = (!session.draft && shown.order.text === link.text && checkedReason(link)) || ownReason;
   output = { prints, times: prints.map(({ time }) => time), past: -1 };
   element("program-result").replaceChildren(make("b", reason ? "failed" : "held", reason ? "✗ This run does not pass" : "✓ This run passes"),
     reasonNode(name, `${reason}\n${warnings}`.trim()));

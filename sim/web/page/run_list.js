@@ -3,9 +3,10 @@ import { element, setText } from "../../export/player/support.js";
 import { replaceControls } from "./control_lists.js";
 import { button } from "./controls.js";
 import { showRunOf } from "./copies.js";
+import { nameDraft } from "./drafts.js";
 import { deskEngine } from "./engine.js";
 import { connectMenu } from "./menu.js";
-import { isCurrent, keepDraft, session } from "./session.js";
+import { isCurrent, session } from "./session.js";
 
 /** @typedef {import("./types.js").ListedRun} ListedRun */
 
@@ -39,7 +40,8 @@ async function addShownRun() {
   const entries = await listed;
   if (session.shown?.id !== id) return;
   showEntries(entries);
-  if (session.draft && parent !== undefined && isCurrent(order)) keepDraft(entries.find(({ isShown }) => isShown)?.name);
+  if (session.draft && parent !== undefined && isCurrent(order) && order.variant === session.draft.value.variant)
+    nameDraft(session.draft, entries.find(({ isShown }) => isShown)?.name);
 }
 
 connectMenu(element("runs"), element("run-list"));

@@ -1,15 +1,20 @@
-// The open document and its run. Each change of the text or the variant is stored as a draft and runs again.
+// The open document and its run. Each edit is stored as a draft and runs again. Looking at another run stores nothing.
 import { page } from "../../export/player/data.js";
 import { pause, togglePlay } from "../../export/player/playback.js";
+import { DESIGN_FILE } from "../../export/player/saved/entries.js";
 import { element, setText } from "../../export/player/support.js";
 import { runSource, view } from "../../export/player/view.js";
 import { messageOf, notify, showTab } from "./controls.js";
+import { store } from "./course.js";
 import { savedName, storeDraft } from "./drafts.js";
-import { completeText, currentText, editorState, openText, replaceText, resumeText, showProblems } from "./editor.js";
+import {
+  BEFORE_REPLACING_ALL, completeText, currentText, editorState, openText, replaceText, resumeText, showProblems,
+} from "./editor.js";
 import { deskEngine, MOST_EVENTS, takeEngine } from "./engine.js";
 import { amendStep, pushStep } from "./history_steps.js";
 import { fragmentOf } from "./link.js";
 import { closeStage, makeCardsDraggable, openStage, stage } from "./stage.js";
+import { trackCommit } from "./typed_field.js";
 
 const TYPING_MS = 500;
 // A run that is out of date gets this long to finish, so that a moving slider shows intermediate runs.
@@ -63,7 +68,7 @@ const LOOKAHEAD = 0.05;
 export let session = { link: { scenario: "", variant: "", text: "" }, document: 0, variant: "", next: {} };
 /** @type {{life: AbortController, began: number} | undefined} */
 let attempt;
-let timer = 0, documents = 0, runs = 0;
+let timer = 0, documents = 0, runs = 0, isLooking = false;
 
 export const currentOrder = () => ({ scenario: session.link.scenario, variant: session.variant, text: currentText(), ...session.task });
 /** @param {import("./types.js").Order} order @param {{stage?: string, seed?: string}} [other] */
@@ -82,11 +87,13 @@ function showState(state, why = "") {
   element("progress").removeAttribute("value");
 }
 
+const isShipped = (text = currentText()) => text === session.link.text && !/[#&]text=/.test(location.hash);
+
 // The address is always a link to the document, and also restores it where the browser stores no drafts.
 function updateAddress() {
   if (session.task) return;
-  const order = currentOrder(), isShipped = order.text === session.link.text && !/[#&]text=/.test(location.hash);
-  const fragment = fragmentOf(isShipped ? { ...order, text: undefined, seed: session.link.seed } : order) ?? "#text=";
+  const order = currentOrder();
+  const fragment = fragmentOf(isShipped() ? { ...order, text: undefined, seed: session.link.seed } : order) ?? "#text=";
   amendStep({ draft: savedName(session.draft) }, fragment);
 }
 
@@ -239,17 +246,24 @@ export function stopRun(why) {
   if (why && element("build-tab").hidden && !session.shown) showTab("text-tab");
 }
 
-/** @param {string} [title] the name of its run */
-export function keepDraft(title) {
-  session.draft = storeDraft({ ...currentOrder(), title }, session.draft);
-  const draft = savedName(session.draft);
+/** @param {import("./drafts.js").Draft} [shown] */
+function setDraft(shown) {
+  session.draft = shown;
+  const draft = savedName(shown);
   if (history.state?.draft !== draft) amendStep({ draft });
 }
 
-/** @param {boolean} isTyped */
-function onTextChanged(isTyped) {
-  if (session.task) dispatchEvent(new Event("edited"));
-  else keepDraft();
+/** Keeps a text of the open document as a version. @param {string} reason */
+export function keepVersion(reason, text = currentText()) {
+  const { task, link: { scenario }, variant, draft } = session;
+  if (task) store.keep(task.challenge, { of: "homework", work: { [DESIGN_FILE]: text }, reason });
+  else if (!isShipped(text)) store.keep(scenario, { of: "draft", work: { scenario, variant, text, title: draft?.value.title }, reason });
+}
+
+/** @param {boolean} isTyped @param {string} [replaced] */
+function onTextChanged(isTyped, replaced) {
+  if (replaced) keepVersion(BEFORE_REPLACING_ALL, replaced);
+  if (!session.task) setDraft(isLooking ? store.findDraft(currentOrder()) : storeDraft(currentOrder(), session.draft));
   showState("running");
   clearTimeout(timer);
   timer = window.setTimeout(rerun, isTyped ? TYPING_MS : 0);
@@ -259,8 +273,17 @@ function onTextChanged(isTyped) {
 export function chooseVariant(variant) {
   pause();
   session.variant = variant;
-  if (session.draft) keepDraft();
   rerun();
+}
+
+/**
+ * Shows the text of another run. The draft stays as it is, and an edit of that text begins a new one.
+ * @param {string} text
+ */
+export function lookAtText(text) {
+  isLooking = true;
+  replaceText(text);
+  isLooking = false;
 }
 
 runSource.choose = index => chooseVariant(page.runs[index].variant);
@@ -273,10 +296,10 @@ let edits = Promise.resolve();
  * @param {{seed: string} | {path: string, value: string} | {places: Record<string, number[]>}} change
  */
 export function editText(change) {
-  return edits = edits.catch(() => {}).then(async () => {
+  return trackCommit(edits = edits.catch(() => {}).then(async () => {
     const order = currentOrder(), { text } = await deskEngine().ask("edit", { ...order, challenge: undefined, seed: undefined, ...change });
     if (isCurrent(order)) replaceText(text);
-  });
+  }));
 }
 
 makeCardsDraggable(places => editText({ places }).catch(error => notify(messageOf(error), true)));
@@ -336,10 +359,11 @@ export function startCopy(link) {
 /**
  * Opens a text that has no address yet, as a new step in the browser's history.
  * @param {string} scenario @param {string} text
+ * @param {boolean} isWork whether it becomes a draft before its first edit
  */
-export function openNew(scenario, text) {
+export function openNew(scenario, text, isWork = true) {
   pushStep({}, "#text=");
   openDocument({ scenario, variant: "", text });
-  keepDraft();
+  if (isWork) setDraft(storeDraft(currentOrder()));
   updateAddress();
 }

@@ -3,11 +3,12 @@ import { clamp, element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
 import { showPartSettings } from "./builder.js";
 import { replaceControls } from "./control_lists.js";
-import { button, gallery, inputOf, shownTab, textField } from "./controls.js";
+import { button, gallery, inputOf, messageOf, notify, shownTab, textField } from "./controls.js";
 import { replaceText } from "./editor.js";
 import { editorLink, tellEditor } from "./editor_link.js";
 import { deskEngine } from "./engine.js";
 import { currentOrder, editText, isCurrent, session } from "./session.js";
+import { isTypingIn, trackCommit } from "./typed_field.js";
 
 /** @typedef {ReturnType<typeof currentOrder>} Order */
 
@@ -20,11 +21,28 @@ const HEAVIEST_EVENTS = 2e6;
  */
 const load = { usual: new Map(), foundAt: 0, isBusy: false };
 
+/**
+ * A refused value stays in the field until the user corrects it, or discards it with Escape.
+ * @param {HTMLInputElement} field @param {(value: string) => Promise<unknown>} commit
+ */
+function connectField(field, commit) {
+  field.onchange = () => trackCommit(commit(field.value.trim()).then(() => "", messageOf).then(error => {
+    field.setCustomValidity(error);
+    if (error) notify(error, true);
+  }));
+  field.onkeydown = ({ key }) => {
+    if (key !== "Escape") return;
+    field.value = field.defaultValue;
+    field.setCustomValidity("");
+  };
+}
+
 /** @param {import("./types.js").Knob} knob */
 function knobRow({ path, label, help, value, values, position, missing }) {
   const [field] = textField(value, []), turn = (/** @type {string} */ to) => editText({ path, value: to });
   const row = make("fieldset", "", make("label", "", make("b", "", ...label.split(".").flatMap((part, i) => i ? [".", make("wbr", ""), part] : [part])), field));
-  field.onchange = () => turn(field.value.trim());
+  field.defaultValue = value;
+  connectField(field, turn);
   if (position === undefined) {
     const choices = values.map(text => button(text, () => turn(text)));
     choices.forEach((choice, i) => choice.setAttribute("aria-pressed", String(values[i] === value)));
@@ -68,8 +86,10 @@ function showParts({ items }) {
 
 /** @param {import("./types.js").Outline} outline of the current text */
 export function showSettings(outline) {
-  replaceControls(element("knobs"), outline.knobs.map(knobRow));
-  inputOf("seed").value = outline.seed;
+  const seed = inputOf("seed");
+  if (!isTypingIn(element("knobs"))) replaceControls(element("knobs"), outline.knobs.map(knobRow));
+  seed.defaultValue = outline.seed;
+  if (!isTypingIn(seed)) Object.assign(seed, { value: outline.seed }).setCustomValidity("");
   showLoad(outline);
 }
 
@@ -96,9 +116,6 @@ for (const name of ["tab", "checked"]) addEventListener(name, () => shownTab() =
 element("load").oninput = () => {
   if (load.isBusy) return;
   load.isBusy = true;
-  followLoad().finally(() => load.isBusy = false);
+  trackCommit(followLoad()).finally(() => load.isBusy = false);
 };
-element("seed").onchange = () => editText({ seed: inputOf("seed").value.trim() }).catch(error => {
-  inputOf("seed").value = session.outline?.seed ?? "";
-  throw error;
-});
+connectField(inputOf("seed"), seed => editText({ seed }));

@@ -42,7 +42,7 @@ const CARDS = {
   shelf({ name, title, about, action }) {
     if (name === COURSE && !courseItems.length) return undefined;
     const [draft] = name === WORK ? storedDrafts() : [];
-    return anchor("#shelf=" + name, "tile", make("b", "", title), make("span", "", draft ? draftTitle(draft) : about), make("span", "progress", action));
+    return anchor("#shelf=" + name, "tile", make("b", "", title), make("span", "", draft ? draftTitle(draft.value) : about), make("span", "progress", action));
   },
   term: ({ name, title, about }) => Object.assign(tile("#", title, about), { onclick() {
     inputOf("search").value = name;

@@ -107,7 +107,7 @@
 
 /**
  * `hints` is their number, and `opening` the stage that is shown first.
- * @typedef {{name: string, title: string, source: string, start: string, hints: number, opening: {stage: string, seed: string}}} Challenge
+ * @typedef {{name: string, title: string, start: string, hints: number, opening: {stage: string, seed: string}}} Challenge
  */
 
 /**

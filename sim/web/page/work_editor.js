@@ -8,11 +8,11 @@ import { EditorView, keymap } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
 import { unzipSync } from "fflate";
-import { isSameJson } from "../../export/player/saved/store.js";
 import { clamp, element, fillTabs, setText } from "../../export/player/support.js";
 import { notify } from "./controls.js";
-import { store } from "./course.js";
-import { downloadFiles, hasUnsavedWork } from "./work.js";
+import { BEFORE_REPLACING_ALL, replacesAll } from "./editor.js";
+import { hasUnsavedWork, Homework, KEPT_NOTE } from "./work.js";
+import { earlierVersions } from "./work_cards.js";
 
 const MOST_BYTES = 2 ** 20;
 const editor = new EditorView({ parent: element("code") });
@@ -20,54 +20,43 @@ const editor = new EditorView({ parent: element("code") });
  * Each file with its own history.
  * @type {Map<string, EditorState>}
  */
-const states = new Map();
-/** @type {import("./types.js").Exercise} */
-let exercise;
+let states = new Map();
+/** @type {Homework} */
+export let homework;
 let shown = "";
-/**
- * The stored files that the editor's text is based on.
- * @type {import("./types.js").Files | undefined}
- */
-let seen;
 
 const extensions = [
   basicSetup, python(), indentUnit.of("    "), keymap.of([indentWithTab]), syntaxHighlighting(classHighlighter), EditorView.lineWrapping,
   EditorView.contentAttributes.of({ "aria-label": "Your program. Press Escape and then Tab to leave it", tabindex: "0" }),
-  EditorView.updateListener.of(({ state, docChanged }) => {
-    states.set(shown, state);
-    if (docChanged) save();
+  EditorView.updateListener.of(update => {
+    states.set(shown, update.state);
+    if (replacesAll(update) && homework.seen) homework.keep(BEFORE_REPLACING_ALL);
+    if (update.docChanged) save();
   }),
 ];
 
-export const editedFiles = () => Object.fromEntries([...states].map(([name, { doc }]) => [name, doc.toString()]));
+/** @param {typeof states} edited */
+const filesOf = edited => Object.fromEntries([...edited].map(([name, { doc }]) => [name, doc.toString()]));
 
 function showSaved() {
-  const isLost = hasUnsavedWork(exercise.name), versions = store.list("version", exercise.name).length;
+  const isLost = hasUnsavedWork(homework.name), versions = earlierVersions(homework.name).length;
   setText(element("work-saved"),
-    isLost ? "This browser does not save your work. Download it." : seen ? "Saved in this browser" : "");
+    isLost ? "This browser does not save your work. Download it." : homework.seen ? "Saved in this browser" : "");
   element("work-saved").className = isLost ? "failing" : "quiet";
-  setText(element("work-versions"), `${versions} other ${versions > 1 ? "versions" : "version"}`);
+  setText(element("work-versions"), `${versions} earlier ${versions > 1 ? "versions" : "version"}`);
   element("work-versions").hidden = !versions;
   dispatchEvent(new Event("worked"));
 }
 
 function save() {
-  const files = editedFiles();
-  if (store.replace("homework", exercise.name, files, seen) === exercise.name) {
-    seen = files;
-    return showSaved();
-  }
+  if (homework.edit(filesOf(states))) return showSaved();
   const { head } = editor.state.selection.main;
-  openWork(exercise);
+  showFiles();
   editor.dispatch({ selection: { anchor: Math.min(head, editor.state.doc.length) }, scrollIntoView: true });
-  notify("Another tab has saved newer work, which is now shown. The text from this tab is under “Your work”.", true);
 }
 
 /** Shows what another page or a restore has saved. */
-export function refreshWork() {
-  if (isSameJson(store.read("homework", exercise.name) ?? seen, seen)) showSaved();
-  else openWork(exercise);
-}
+export const refreshWork = () => homework.refresh() ? showFiles() : showSaved();
 
 /** @param {string} name if there is no such file, the first is shown */
 function showFile(name) {
@@ -76,33 +65,40 @@ function showFile(name) {
   editor.setState(/** @type {EditorState} */ (states.get(shown)));
   fillTabs(element("work-files"), names, names.indexOf(shown), index => showFile(names[index]));
   element("work-files").hidden = false;
-  setText(element("work-reset"), shown in exercise.skeletons ? "Reset" : "Delete");
+  setText(element("work-reset"), shown in homework.start ? "Reset" : "Delete");
 }
 
-/** @param {import("./types.js").Exercise} opened */
-export function openWork(opened) {
-  exercise = opened;
+function showFiles() {
   states.clear();
-  seen = store.read("homework", exercise.name);
-  for (const [name, doc] of Object.entries({ ...exercise.skeletons, ...seen }))
-    states.set(name, EditorState.create({ doc, extensions }));
+  for (const [name, doc] of Object.entries(homework.files())) states.set(name, EditorState.create({ doc, extensions }));
   showFile(shown);
   showSaved();
 }
 
+/** @param {import("./types.js").Exercise} exercise */
+export function openWork({ name, skeletons }) {
+  homework = new Homework(name, skeletons);
+  showFiles();
+}
+
 /**
- * Replaces or adds files. Each replacement can be undone.
- * @param {[string, string][]} files
+ * Replaces, adds or deletes files. Undo also takes back a replacement.
+ * @param {[name: string, text?: string][]} files without a text, the file is deleted
+ * @param {string} reason names the version of the present files
  */
-function writeFiles(files) {
+function writeFiles(files, reason) {
   const invalid = files.find(([name]) => !states.has(name) && !/^(?!orrery\.)[a-z_]\w{0,63}\.py$/i.test(name));
   if (invalid) throw new Error(`'${invalid[0].slice(0, 70)}' cannot be a module. Use letters, digits and _, as in raft.py, and not orrery.py.`);
+  const next = new Map(states);
   for (const [name, insert] of files) {
     const state = states.get(name) ?? EditorState.create({ extensions });
-    states.set(name, state.update({ changes: { from: 0, to: state.doc.length, insert }, annotations: isolateHistory.of("full") }).state);
+    if (insert === undefined) next.delete(name);
+    else next.set(name, state.update({ changes: { from: 0, to: state.doc.length, insert }, annotations: isolateHistory.of("full") }).state);
   }
+  homework.replace(filesOf(next), reason);
+  states = next;
   showFile(files[0][0]);
-  save();
+  showSaved();
 }
 
 /** @param {string} name @param {number} line @param {string} message */
@@ -123,20 +119,16 @@ export function clearMarks() {
 export function addModule() {
   const name = prompt("Name of the new module, such as raft.py")?.trim().replace(/(\.py)?$/i, ".py");
   if (name && states.has(name)) showFile(name);
-  else if (name) writeFiles([[name, ""]]);
+  else if (name) writeFiles([[name, ""]], "Before you added " + name);
 }
 
 export function resetFile() {
-  if (shown in exercise.skeletons) {
-    if (confirm(`Replace ${shown} by its skeleton?`)) writeFiles([[shown, exercise.skeletons[shown]]]);
-  } else if (confirm(`Delete ${shown}? This cannot be undone.`)) {
-    states.delete(shown);
-    showFile("");
-    save();
-  }
+  const isKept = Boolean(homework.seen);
+  writeFiles([[shown, homework.start[shown]]], `Before you ${shown in homework.start ? "reset" : "deleted"} ${shown}`);
+  if (isKept) notify(KEPT_NOTE);
 }
 
-export const downloadWork = () => downloadFiles(exercise.name, editedFiles());
+export const downloadWork = () => homework.download();
 
 /** @param {File} file @returns {Promise<[string, Uint8Array][]>} its Python files, by their name in the editor */
 async function modulesIn(file) {
@@ -160,8 +152,9 @@ export async function importWork(file) {
     const modules = await modulesIn(file), names = modules.map(([name]) => name);
     if (!names.length) throw new Error("expected your Python file (.py), or a .zip of such files");
     if (new Set(names).size < names.length) throw new Error("two of its files have the same name");
-    writeFiles(modules.map(([name, bytes]) => [name, new TextDecoder("utf-8", { fatal: true }).decode(bytes)]));
-    notify(`Opened as ${names.join(", ")}. Undo in the editor restores the previous text.`);
+    const replaced = homework.seen ? KEPT_NOTE : "";
+    writeFiles(modules.map(([name, bytes]) => [name, new TextDecoder("utf-8", { fatal: true }).decode(bytes)]), "Before you opened " + file.name);
+    notify(`Opened as ${names.join(", ")}. ${replaced}`);
   } catch (error) {
     throw new Error(`${file.name} cannot be opened: ${Object(error).message}`);
   }

@@ -17,11 +17,16 @@ const answerNames = answerNamesOf(lesson.site?.name ?? "", lesson.steps.map(({ t
 const optionTexts = ({ controls, attempts }, attempt) =>
   controls.map(({ options }, k) => options[attempts[attempt].options[k]]);
 
-/** @param {number} step one that the student has answered or tried */
-function answerOf(step) {
-  const { question, task } = lesson.steps[step], tried = progress.tasks[step];
+/** @typedef {Pick<typeof progress, "answers" | "tasks">} Answers */
+
+/** @param {Answers} given @returns {number[]} the steps that the student has answered or tried */
+const answeredSteps = ({ answers, tasks }) => Object.keys({ ...answers, ...tasks }).map(Number);
+
+/** @param {number} step one of answeredSteps() @param {Answers} given */
+function answerOf(step, { answers, tasks } = progress) {
+  const { question, task } = lesson.steps[step], tried = tasks[step];
   if (task && tried) return { chosen: optionTexts(task, tried.attempt), solver: tried.solver };
-  return { chosen: progress.answers[step]?.map(k => question?.choices[k].text ?? "") ?? null };
+  return { chosen: answers[step]?.map(k => question?.choices[k].text ?? "") ?? null };
 }
 
 export const saveAnswer = () => answerStore?.write("answer", answerNames[progress.step], answerOf(progress.step));
@@ -40,22 +45,35 @@ export function loadAnswers() {
   });
 }
 
-export function forgetAnswers() {
-  answerStore?.list("answer", lesson.site?.name).forEach(({ name }) => answerStore.remove("answer", name));
-  loadAnswers();
+/** @param {Answers} given @param {string} reason names the version that a site keeps @returns {Answers[]} the replaced ones, if any */
+function replaceAnswers(given, reason) {
+  const replaced = { answers: progress.answers, tasks: progress.tasks };
+  const saved = answeredSteps(given).map(step => [answerNames[step], answerOf(step, given)]).sort();
+  answerStore?.replace("answers", lesson.site?.name ?? "", saved.length ? Object.fromEntries(saved) : undefined, reason);
+  Object.assign(progress, given);
+  return answeredSteps(replaced).length ? [replaced] : [];
+}
+
+export function startAgain() {
+  progress.earlier.push(...replaceAnswers({ answers: {}, tasks: {} }, "Before Start again"));
+}
+
+/** The replaced answers go to the other end of the list, so that repeated calls reach all of them. */
+export function restoreEarlierAnswers() {
+  const [latest] = progress.earlier.slice(-1);
+  progress.earlier = [...replaceAnswers(latest, "Before you restored other answers"), ...progress.earlier.slice(0, -1)];
 }
 
 export function updateHistory() {
-  const { step, answers, tasks } = progress, isStored = answerStore?.unsaved.size === 0;
+  const { step, answers, tasks, earlier } = progress, isStored = answerStore?.unsaved.size === 0;
   const isLive = document.querySelector("#live[open]") !== null;
-  history.replaceState({ isLive, ...isStored ? {} : { lessonKey, answers, tasks } }, "", "#" + (step + 1));
+  history.replaceState({ isLive, lessonKey, earlier, ...isStored ? {} : { answers, tasks } }, "", "#" + (step + 1));
 }
 
 export function restoreAnswers() {
-  const { answers = {}, tasks = {} } = history.state?.lessonKey === lessonKey ? history.state : {};
-  Object.assign(progress, { answers, tasks });
+  const { answers = {}, tasks = {}, earlier = [] } = history.state?.lessonKey === lessonKey ? history.state : {};
+  Object.assign(progress, { answers, tasks, earlier });
   if (!answerStore) return;
-  for (const step of Object.keys({ ...answers, ...tasks }))
-    answerStore.add({ kind: "answer", name: answerNames[+step], value: answerOf(+step) });
+  for (const step of answeredSteps(progress)) answerStore.add({ kind: "answer", name: answerNames[step], value: answerOf(step) }, "");
   loadAnswers();
 }

@@ -3,7 +3,7 @@ import { forgetColours } from "../colours.js";
 import { followRepublishing } from "../republished.js";
 import { markSeen } from "../saved/results.js";
 import { clamp, element, make, setText } from "../support.js";
-import { answerStore, forgetAnswers, loadAnswers, restoreAnswers, saveAnswer, updateHistory } from "./answers.js";
+import { answerStore, loadAnswers, restoreAnswers, restoreEarlierAnswers, saveAnswer, startAgain, updateHistory } from "./answers.js";
 import { cardParts, drawEmblem, onwardLinks, resultParts, scoreText } from "./cards.js";
 import { liveDialog, openLive } from "./live.js";
 import { exerciseName, isUnanswered, lesson, progress, stepOfAddress, stepsWith } from "./progress.js";
@@ -62,6 +62,7 @@ function drawStep(plays) {
   const scenes = task ? [shownAttempt(index, task).scene] : revealed ?? step.scenes, isCard = !scenes.length && !question;
   hideDefinition();
   element("tip").hidden = true;
+  element("earlier").hidden = !progress.earlier.length;
   element("step").classList.toggle("card", isCard);
   element("step").classList.toggle("split", isCard && (step.table[0]?.length ?? 0) < 3);
   element("body").hidden = isCard;
@@ -123,10 +124,17 @@ function tryAttempt(attempt, solver) {
   updateHistory();
 }
 
-function restart() {
-  forgetAnswers();
-  goTo(0);
+/** @param {() => void} replace throws if the present answers cannot be kept @param {number} step to show afterwards */
+function changeAnswers(replace, step) {
+  try {
+    replace();
+    goTo(step);
+  } catch (error) {
+    alert(Object(error).message);
+  }
 }
+
+const restart = () => changeAnswers(startAgain, 0);
 
 const goForward = () => nextAction()[1]?.();
 const goBack = () => goTo(progress.step - 1);
@@ -173,6 +181,7 @@ if (lesson.site) Object.assign(element("course"), { href: lesson.site.home, text
 screening.onChange = element("side").onchange = drawButtons;
 element("next").onclick = goForward;
 element("back").onclick = goBack;
+element("earlier").onclick = () => changeAnswers(restoreEarlierAnswers, lastStep);
 element("print").onclick = () => {
   drawWorksheet();
   print();

@@ -25,6 +25,11 @@ export const progress = {
    * @type {Record<number, {attempt: number, solver?: "student" | "lesson"} | undefined>}
    */
   tasks: {},
+  /**
+   * The answers and tasks that "Start again" has replaced in this tab, the latest last.
+   * @type {{answers: Record<number, any>, tasks: Record<number, any>}[]}
+   */
+  earlier: [],
 };
 
 export const stepOfAddress = () => clamp((parseInt(location.hash.slice(1), 10) || 1) - 1, 0, lesson.steps.length - 1);

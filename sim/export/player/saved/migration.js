@@ -1,6 +1,7 @@
-// Copies the work that was saved at this site's address under other keys. The old entries are never deleted.
+// Opens the work of earlier releases. What was saved under other keys is copied, and those entries are never deleted.
 import { checksumOf, isValidEntry } from "./entries.js";
-import { storedJson, withStorage, WorkStore } from "./store.js";
+import { storedJson, withStorage } from "./entry_store.js";
+import { WorkStore } from "./store.js";
 
 /**
  * @typedef {object} CourseIdentity
@@ -33,6 +34,7 @@ const keyedEntries = store => store.entries().map(entry => ({ ...entry, key: sto
 /** @param {CourseIdentity} course @param {string} home the site's first page, relative to this page */
 export function openWorkStore({ id, isDerived, traits }, home) {
   const store = new WorkStore(id), folder = withoutRevision(new URL(".", new URL(home, location.href)).pathname);
+  for (const best of store.list("best")) if (store.isSaved("version", store.add(best, ""))) store.remove("best", best.name);
   // `copied` has the checksum of each old entry, so a copy that the student has edited or deleted does not return.
   const recordKey = "orrery-site:" + folder, record = storedJson(recordKey), copied = { ...record?.copied };
   // A derived id changes with the course's title or folder, which must not hide the work.
@@ -41,8 +43,8 @@ export function openWorkStore({ id, isDerived, traits }, home) {
   for (const { key, kind, name, value } of [...renamed, ...releasedEntries(folder)]) {
     if (copied[key] === checksumOf(value)) continue;
     const isAncestor = [copied[key], copied[store.keyOf(kind, name)]].includes(checksumOf(store.read(kind, name)));
-    if (isAncestor) store.write(kind, name, value);
-    else store.add({ kind, name, value });
+    if (isAncestor && kind !== "version") store.write(kind, name, value);
+    else store.add({ kind, name, value }, "From an earlier edition of the site");
     copied[key] = checksumOf(value);
   }
   if (!store.unsaved.size)

@@ -1,6 +1,6 @@
 // What the saved work says about a student's progress. A lesson's page and the course share it, so their scores agree.
 import { checksumOf } from "./entries.js";
-import { withStorage } from "./store.js";
+import { withStorage } from "./entry_store.js";
 
 /** @typedef {import("./store.js").WorkStore} WorkStore */
 /** @typedef {{text: string, choices: {text: string, isRight: boolean}[]}} ScoredQuestion */

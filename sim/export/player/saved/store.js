@@ -1,151 +1,123 @@
-// A student's work for one course, in localStorage. The live page and the lessons share it.
-import { DESIGN_FILE, ENTRY_KINDS, isBetterDesign, isValidEntry, itemOf } from "./entries.js";
+// A student's work for one course. The live page and the lessons share it, and change work only through it.
+//
+// One rule keeps work: whatever replaces or deletes it first keeps it as a version. So do a save and a check. An edit
+// changes the work in place, but the first edit after opening keeps what was there.
+import { currentForm, itemOf } from "./entries.js";
+import { EntryStore, isSameJson, randomName, storedJson } from "./entry_store.js";
 
-/** @typedef {import("./entries.js").Saved} Saved */
 /** @typedef {import("./entries.js").Entry} Entry */
+/** @typedef {import("./entries.js").Version} Version */
+/** @typedef {import("./entries.js").Work} Work */
+
+/** The item of every draft's versions. No item of a course has a colon in its name. */
+export const DRAFTS = "draft:";
+// Versions leave room for this many characters of present work.
+const PRESENT_WORK_RESERVE = 100000;
 
 /**
- * A browser can refuse any access to its storage.
- * @template Result
- * @param {(storage: Storage) => Result} access @returns {Result | undefined} undefined if it throws
+ * A draft's variant and the name of its run are no work.
+ * @param {keyof Work} of @param {any} one @param {any} other
  */
-export function withStorage(access) {
-  try {
-    return access(localStorage);
-  } catch {
-    return undefined;
-  }
-}
+export const isSameWork = (of, one, other) =>
+  of === "draft" ? one?.text === other?.text && one?.scenario === other?.scenario : isSameJson(one, other);
 
-/** @param {string} key @returns {any} */
-export const storedJson = key => withStorage(storage => JSON.parse(storage.getItem(key) ?? ""));
-export const randomName = () => Math.random().toString(36).slice(2);
-/** @param {unknown} a @param {unknown} b */
-export const isSameJson = (a, b) => JSON.stringify(a) === JSON.stringify(b);
-
-export class WorkStore {
+export class WorkStore extends EntryStore {
   /** @param {string} course its id */
   constructor(course) {
-    this.prefix = `orrery-work:${course}:`;
-    /**
-     * By key: what the browser has refused to store, and the stored value that it should have replaced.
-     * @type {Map<string, {value: unknown, base: unknown}>}
-     */
-    this.unsaved = new Map();
-    /** @type {Promise<boolean> | undefined} */
-    this.persistence = undefined;
+    super(course);
+    /** @type {WeakSet<object>} the values that edit() has written */
+    this.edits = new WeakSet();
   }
 
-  /** @param {keyof Saved} kind @param {string} name */
-  keyOf(kind, name) {
-    return `${this.prefix}${kind}:${name}`;
+  /** @param {string} [item] by default all @returns {{name: string, value: Version}[]} the latest first */
+  versions(item) {
+    return this.list("version", item).map(currentForm).sort((a, b) => b.value.time - a.value.time);
   }
 
-  /**
-   * @template {keyof Saved} Kind
-   * @param {Kind} kind @param {string} name @returns {Saved[Kind] | undefined}
-   */
-  read(kind, name) {
-    const key = this.keyOf(kind, name), value = this.unsaved.get(key)?.value ?? storedJson(key);
-    return isValidEntry({ kind, name, value }) ? value : undefined;
+  /** @param {keyof Work} of @param {string} name of the work @param {unknown} work */
+  findVersion(of, name, work) {
+    return this.versions(of === "draft" ? DRAFTS : name).find(({ value }) => value.of === of && isSameWork(of, value.work, work));
   }
 
   /**
-   * @template {keyof Saved} Kind
-   * @param {Kind} kind @param {string} [item] limits the list to one exercise or lesson
-   * @returns {{kind: Kind, name: string, value: Saved[Kind]}[]}
+   * Equal work is kept once, with its latest reason and its latest check.
+   * @param {string} name of the work @param {Omit<Version, "time"> & {time?: number}} version
+   * @returns {string} the name of its entry
    */
-  list(kind, item) {
-    const prefix = this.keyOf(kind, ""), keys = new Set([...withStorage(Object.keys) ?? [], ...this.unsaved.keys()]);
-    return [...keys].filter(key => key.startsWith(prefix)).sort().flatMap(key => {
-      const name = key.slice(prefix.length), value = (!item || itemOf(name) === item) && this.read(kind, name);
-      return value ? [{ kind, name, value }] : [];
-    });
+  keep(name, { of, work, reason, time = Date.now(), check }) {
+    const same = this.findVersion(of, name, work), added = { of, work, reason, time, check };
+    const [older, newer] = same && same.value.time > time ? [added, same.value] : [same?.value, added];
+    const kept = same?.name ?? `${of === "draft" ? DRAFTS : name}/${randomName()}`;
+    this.write("version", kept, { ...newer, check: newer.check ?? older?.check }, PRESENT_WORK_RESERVE);
+    return kept;
   }
 
-  /** @returns {Entry[]} */
-  entries() {
-    return ENTRY_KINDS.flatMap(kind => this.list(kind));
+  /** @param {keyof Work} of @param {string} name @returns {Entry[]} those that the present work consists of */
+  entriesOf(of, name) {
+    if (of === "answers") return this.list("answer", name);
+    const value = this.read(of, name);
+    return value ? [{ kind: of, name, value }] : [];
+  }
+
+  /** @template {keyof Work} Type @param {Type} of @param {string} name @returns {Work[Type] | undefined} */
+  present(of, name) {
+    const entries = this.entriesOf(of, name);
+    return of === "answers" && entries.length ? /** @type {any} */ (Object.fromEntries(entries.map(one => [one.name, one.value])))
+      : entries[0]?.value;
   }
 
   /**
-   * @template {keyof Saved} Kind
-   * @param {Kind} kind @param {string} name @param {Saved[Kind]} value
-   * @returns {boolean} false if the value lasts only until the page is closed
+   * Throws, and changes nothing, if the present work is stored but its version cannot be.
+   * @param {keyof Work} of @param {string} name @param {any} work undefined deletes it
+   * @param {string} reason names the version of the present work
    */
-  write(kind, name, value) {
-    const key = this.keyOf(kind, name), { base } = this.unsaved.get(key) ?? { base: storedJson(key) };
-    this.unsaved.set(key, { value, base });
-    withStorage(storage => {
-      storage.setItem(key, JSON.stringify(value));
-      this.unsaved.delete(key);
-      this.requestPersistence();
-    });
-    return this.isSaved(kind, name);
+  replace(of, name, work, reason) {
+    const entries = this.entriesOf(of, name), present = this.present(of, name);
+    if (isSameWork(of, present, work)) return;
+    if (present) {
+      const kept = this.keep(name, { of, work: present, reason });
+      if (!storedJson(this.keyOf("version", kept)) && entries.some(one => storedJson(this.keyOf(one.kind, one.name)))) {
+        this.remove("version", kept);
+        throw new Error("Nothing was changed, because this browser has no room to keep the present version. "
+          + "Under “Your work”, download all work, and then delete earlier versions.");
+      }
+    }
+    const written = !work ? {} : of === "answers" ? work : { [name]: work }, kind = of === "answers" ? "answer" : of;
+    for (const one of entries) if (!(one.name in written)) this.remove(kind, one.name);
+    for (const [key, value] of Object.entries(written)) this.write(kind, key, value);
   }
 
   /**
    * Writes only over the value that the caller has seen. If another page has changed it since, both are kept.
-   * @template {keyof Saved} Kind
-   * @param {Kind} kind @param {string} name @param {Saved[Kind]} value @param {Saved[Kind] | undefined} seen
+   * @param {"homework" | "draft"} kind @param {string} name @param {any} value
+   * @param {any} seen the object that the caller has read, or has last passed as `value`
    * @returns {string} the name that the value now has
    */
-  replace(kind, name, value, seen) {
-    const key = this.keyOf(kind, name), pending = this.unsaved.get(key);
-    if (pending && !isSameJson(pending.base, storedJson(key))) this.unsaved.delete(key);
-    if (!isSameJson(this.read(kind, name), seen)) return this.add({ kind, name, value });
+  edit(kind, name, value, seen) {
+    if (!this.stillHas(kind, name, seen)) return this.add({ kind, name, value }, "From another tab");
+    if (seen && !this.edits.has(seen) && !this.findVersion(kind, name, seen))
+      this.keep(name, { of: kind, work: seen, reason: "Before further edits" });
+    this.edits.add(value);
     this.write(kind, name, value);
     return name;
   }
 
   /**
-   * If the name is taken, a text gets another name, and a check or answer yields to the present one. Of two best designs,
-   * the better one stays; one for another text of the challenge becomes a version.
-   * @param {Entry} entry @returns {string} the name that the value now has
+   * Replaces nothing. If the name is taken, homework becomes a version, a draft gets another name, and anything else yields.
+   * @param {Entry} entry @param {string} reason for such a version @returns {string} the name that the value now has
    */
-  add({ kind, name, value }) {
-    const present = this.read(kind, name);
-    const best = kind === "best" && this.read(kind, name);
-    if (!present || (best && best.challenge === value.challenge && isBetterDesign(value, best))) this.write(kind, name, value);
-    if (best && best.challenge !== value.challenge && best.text !== value.text)
-      return this.addVersion(name, { [DESIGN_FILE]: value.text });
-    if (!present || isSameJson(present, value) || !["homework", "version", "draft"].includes(kind)) return name;
-    return this.addCopy(kind === "draft" ? kind : "version", itemOf(name), value);
+  add(entry, reason) {
+    const { kind, name, value } = currentForm(entry), present = this.read(kind, name);
+    if (kind === "version") return this.keep(itemOf(name), value);
+    if (!present) this.write(kind, name, value);
+    if (!present || isSameJson(present, value)) return name;
+    if (kind === "homework") return this.keep(name, { of: kind, work: value, reason });
+    if (kind !== "draft") return name;
+    return this.findDraft(value)?.name ?? this.add({ kind, name: randomName(), value }, reason);
   }
 
-  /** @param {string} exercise @param {Saved["version"]} files @returns {string} the version's name */
-  addVersion(exercise, files) {
-    return this.addCopy("version", exercise, files);
-  }
-
-  /** @param {"version" | "draft"} kind @param {string} item @param {any} value @returns {string} its name */
-  addCopy(kind, item, value) {
-    const copy = this.list(kind, item).find(one => isSameJson(one.value, value))?.name ?? `${item}/${randomName()}`;
-    this.write(kind, copy, value);
-    return copy;
-  }
-
-  /** @param {keyof Saved} kind @param {string} name */
-  remove(kind, name) {
-    this.unsaved.delete(this.keyOf(kind, name));
-    withStorage(storage => storage.removeItem(this.keyOf(kind, name)));
-  }
-
-  /** @param {keyof Saved} kind @param {string} name */
-  isSaved(kind, name) {
-    return !this.unsaved.has(this.keyOf(kind, name));
-  }
-
-  /** @returns {Promise<boolean>} whether the browser promises not to evict the work. It is asked once for each page. */
-  requestPersistence() {
-    this.persistence = this.persistence ?? Promise.resolve(navigator.storage?.persist?.() ?? false).catch(() => false);
-    return this.persistence;
-  }
-
-  /** @param {() => void} listener called when another page may have changed the work */
-  watch(listener) {
-    addEventListener("storage", ({ key }) => key?.startsWith(this.prefix) && listener());
-    // A page in the back-forward cache misses the storage events.
-    addEventListener("pageshow", ({ persisted }) => persisted && listener());
+  /** @param {Work["draft"]} work */
+  findDraft(work) {
+    return this.list("draft").find(({ value }) => isSameWork("draft", value, work));
   }
 }
