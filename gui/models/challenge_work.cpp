@@ -89,14 +89,7 @@ void migrateDesigns(QSettings& settings, const challenge::Challenge& task) {
 
 }  // namespace
 
-QString stagesDigest(const challenge::Challenge& task) {
-  // Without a path, it is not compared with a frozen revision, which is the only step that can fail.
-  auto unplaced = std::make_shared<challenge::Challenge>(task);
-  unplaced->path.clear();
-  exercise::Exercise graded;
-  graded.challenge = std::move(unplaced);
-  return qt(exercise::revision_of(graded).value().digest);
-}
+QString stagesDigest(const challenge::Challenge& task) { return qt(exercise::stages_digest(task)); }
 
 screens::TaskWork::Check checkStateOf(const challenge::Challenge& task, const ChallengeWork& work) {
   using enum screens::TaskWork::Check;

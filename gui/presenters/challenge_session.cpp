@@ -7,6 +7,7 @@
 #include "models/save_file.h"
 #include "models/scenario_version.h"
 #include "screens/editable_design.h"
+#include "screens/words.h"
 #include "teaching/challenge/stage.h"
 
 namespace orrery::gui {
@@ -105,7 +106,7 @@ void ChallengeSession::adopt(const QString& text) {
 
 void ChallengeSession::restoreBest() {
   if (work_.best.text.isEmpty()) return;
-  replace(QString(work_.best.text), tr("Before restoring the best design"));
+  replace(QString(work_.best.text), qt(screens::word("beforeBest")));
   check();
 }
 

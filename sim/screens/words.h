@@ -39,6 +39,8 @@ inline constexpr Word kWords[] = {
     {"started", "Started"},
     {"notChecked", "Not checked"},
     {"edited", "Edited since this check"},
+    {"beforeVersion", "Before restoring another version"},
+    {"beforeBest", "Before restoring the best design"},
 };
 
 // An unknown id does not compile.

@@ -40,7 +40,7 @@ test("a card claims a pass only for its own design and challenge, and the best d
   assert.equal(await download("Download the best design"), passing);
   await user.press("Use this version of");
   await user.sees("[data-id=budget]", /^1 of/);
-  await cards(/✓ Passed at price 1[^]*Before you restored another version/);
+  await cards(/✓ Passed at price 1[^]*Before restoring another version/);
   assert.equal(await download("Download the files"), passing);
   const backup = await user.download("spring-work.json", "Download all work");
 

@@ -29,7 +29,7 @@ test("a program survives another file and Reset, and its mark follows the file a
   await user.press("Reset");
   await reload();
   await user.press("3 earlier versions");
-  await user.sees("#saved-work", /Before you reset solution.py[^]*Before you opened second.py[^]*Last check: 10 of 10.*\s+Checked/);
+  await user.sees("#saved-work", /Before resetting solution.py[^]*Before opening second.py[^]*Last check: 10 of 10.*\s+Checked/);
   assert.deepEqual(await user.seriousFindings(), []);
   await user.page.evaluate(() => [...document.querySelectorAll(".saved")].pop().querySelector("button").click());
   await user.sees("#work-status", /^10 of 10/);

@@ -172,7 +172,7 @@ bool EditorDesk::restore(const KeptDraft& draft) {
   if (!isActive() || current().isCopy != draft.isCopy ||
       QFileInfo(editor()->draft().subject()).absoluteFilePath() != QFileInfo(draft.subject).absoluteFilePath())
     return false;
-  keep(current(), tr("Before restoring another version"));
+  keep(current(), qt(screens::word("beforeVersion")));
   current().injected.insert(withFixedSeed(draft.text));
   edit(draft.text.toStdString(), {},
        draft.variant == editor()->draft().variant() ? std::nullopt : std::optional(draft.variant));

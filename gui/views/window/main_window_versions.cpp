@@ -2,6 +2,7 @@
 #include "models/qt_text.h"
 #include "presenters/branches.h"
 #include "scenario/loader.h"
+#include "screens/words.h"
 #include "views/challenge/challenge_room.h"
 #include "views/editor/editor_desk.h"
 #include "views/window/main_window.h"
@@ -23,7 +24,7 @@ void MainWindow::restore(const Version& version) {
     return challenge_ != nullptr && workKey(challenge_->session().task()) == version.challenge;
   };
   if (!isOpen()) openChallenge(version.draft.subject);
-  if (isOpen()) challenge_->session().replace(version.draft.text, tr("Before restoring another version"));
+  if (isOpen()) challenge_->session().replace(version.draft.text, qt(screens::word("beforeVersion")));
 }
 
 void MainWindow::restoreScenario(KeptDraft draft) {

@@ -4,7 +4,7 @@ import { DESIGN_FILE } from "../../export/player/saved/entries.js";
 import { element, setText } from "../../export/player/support.js";
 import { show, view } from "../../export/player/view.js";
 import { DesignCheck } from "./challenge_check.js";
-import { download, notify, setReason, showTab } from "./controls.js";
+import { download, gallery, notify, setReason, showTab } from "./controls.js";
 import { courseItem, nextInCourse, store } from "./course.js";
 import { currentText, replaceText, undoEdit } from "./editor.js";
 import { editorLink, EditorPanel, tellEditor } from "./editor_link.js";
@@ -140,7 +140,7 @@ const WISHES = {
   showHint: showNextHint,
   watch,
   async restoreBest(screen) {
-    replaceDesign(screen, screen.check.best()?.text ?? currentText(), "Before you restored the best design");
+    replaceDesign(screen, screen.check.best()?.text ?? currentText(), gallery.words.beforeBest);
     return runCheck(screen);
   },
   saveBest: ({ check }) => download(DESIGN_FILE, check.best()?.text ?? currentText()),
@@ -180,7 +180,7 @@ export function leaveChallenge() {
 /** @param {File} file such as Save writes */
 export async function importDesign(file) {
   const mine = opened, text = await readScenarioFile(file);
-  if (mine && mine === opened) replaceDesign(mine, text, "Before you opened " + file.name);
+  if (mine && mine === opened) replaceDesign(mine, text, "Before opening " + file.name);
 }
 
 /** @type {Record<string, (screen: OpenChallenge) => unknown>} */

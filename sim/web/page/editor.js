@@ -65,7 +65,7 @@ function showHistory() {
 export const replacesAll = ({ docChanged, startState: { selection: { main }, doc }, transactions }) =>
   docChanged && !main.empty && main.to - main.from === doc.length && !transactions.some(one => one.isUserEvent(BY_CONTROL));
 
-export const BEFORE_REPLACING_ALL = "Before you replaced the whole text";
+export const BEFORE_REPLACING_ALL = "Before replacing the whole text";
 
 /**
  * Starts a document with an empty history. The window gets the event "edited" after each change.

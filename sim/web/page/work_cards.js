@@ -2,7 +2,7 @@
 import { itemOf } from "../../export/player/saved/entries.js";
 import { isSameWork } from "../../export/player/saved/store.js";
 import { make } from "../../export/player/support.js";
-import { button, download, notify, tile } from "./controls.js";
+import { button, download, gallery, notify, tile } from "./controls.js";
 import { courseItem, courseItems, homeworkItem, progressOf, store } from "./course.js";
 import { draftTitle, storedDrafts, storeDraft } from "./drafts.js";
 import { bestDesign, markBy, markText } from "./marks.js";
@@ -57,7 +57,7 @@ const TYPES = {
 /** @param {Version["of"]} of @param {string} name @param {unknown} work @param {CourseItem} [item] */
 function ofItem(of, name, work, item) {
   const use = () => {
-    store.replace(of, name, work, "Before you restored another version");
+    store.replace(of, name, work, gallery.words.beforeVersion);
     return addressOf(item) || location.hash;
   };
   return { item, title: item?.title ?? name, use };

@@ -119,12 +119,12 @@ export function clearMarks() {
 export function addModule() {
   const name = prompt("Name of the new module, such as raft.py")?.trim().replace(/(\.py)?$/i, ".py");
   if (name && states.has(name)) showFile(name);
-  else if (name) writeFiles([[name, ""]], "Before you added " + name);
+  else if (name) writeFiles([[name, ""]], "Before adding " + name);
 }
 
 export function resetFile() {
   const isKept = Boolean(homework.seen);
-  writeFiles([[shown, homework.start[shown]]], `Before you ${shown in homework.start ? "reset" : "deleted"} ${shown}`);
+  writeFiles([[shown, homework.start[shown]]], `Before ${shown in homework.start ? "resetting" : "deleting"} ${shown}`);
   if (isKept) notify(KEPT_NOTE);
 }
 
@@ -153,7 +153,7 @@ export async function importWork(file) {
     if (!names.length) throw new Error("expected your Python file (.py), or a .zip of such files");
     if (new Set(names).size < names.length) throw new Error("two of its files have the same name");
     const replaced = homework.seen ? KEPT_NOTE : "";
-    writeFiles(modules.map(([name, bytes]) => [name, new TextDecoder("utf-8", { fatal: true }).decode(bytes)]), "Before you opened " + file.name);
+    writeFiles(modules.map(([name, bytes]) => [name, new TextDecoder("utf-8", { fatal: true }).decode(bytes)]), "Before opening " + file.name);
     notify(`Opened as ${names.join(", ")}. ${replaced}`);
   } catch (error) {
     throw new Error(`${file.name} cannot be opened: ${Object(error).message}`);

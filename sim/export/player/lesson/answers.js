@@ -61,7 +61,7 @@ export function startAgain() {
 /** The replaced answers go to the other end of the list, so that repeated calls reach all of them. */
 export function restoreEarlierAnswers() {
   const [latest] = progress.earlier.slice(-1);
-  progress.earlier = [...replaceAnswers(latest, "Before you restored other answers"), ...progress.earlier.slice(0, -1)];
+  progress.earlier = [...replaceAnswers(latest, "Before restoring other answers"), ...progress.earlier.slice(0, -1)];
 }
 
 export function updateHistory() {
