@@ -96,7 +96,10 @@ void copy_value(YamlNode& tree, const YamlNode& source, const YamlPath& keys) {
 }
 
 tl::expected<Scenario, std::string> load_tree(const YamlNode& tree) {
-  auto scenario = load_scenario_text(text_of_tree(tree));
+  // A part can leave a setting of the start without an effect, and the student may not remove that setting.
+  YamlNode combined = tree;
+  put(combined, "x-generated", text_node("true"));
+  auto scenario = load_scenario_text(text_of_tree(combined));
   if (!scenario) {
     const Diagnostic& first = scenario.error().front();
     return tl::unexpected(first.note.empty() ? first.text : first.text + "; " + first.note);
