@@ -57,7 +57,7 @@ def unpack_course_files(site: Path, root: Path) -> None:
     for name, data in json.loads(course)["files"].items():
         path = root / name.lstrip("/")
         path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_bytes(base64.b64decode(data))
+        path.write_bytes(data.encode() if isinstance(data, str) else base64.b64decode(data["base64"]))
 
 
 def write_relink_folder(folder: Path, public: Path) -> None:

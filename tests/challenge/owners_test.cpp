@@ -30,7 +30,7 @@ Design written(const Challenge& challenge, const moves::Overrides& values) {
 TEST_CASE("a design can have a setting that a part has left without an effect") {
   const Challenge challenge = read_challenge_text(kText, "shop.yaml").value();
   const YamlNode tree = overridden(challenge.start_tree, {{"system.web.queue.target", "9ms"}}).value();
-  CHECK_FALSE(load_scenario_text(text_of_tree(tree)).has_value());
+  CHECK_FALSE(load_scenario_text(scenario_text_as(document_yaml(tree), "design.yaml")).has_value());
   CHECK(load_tree(tree).has_value());
 }
 

@@ -45,7 +45,7 @@ class CourseSite(ProgramTest):
         self.assertEqual([[item["href"] for item in unit["items"]] for unit in course["units"]], [
             ["#exercise=echo", "course/queues.html", "#scenario=own.two/service&variant=few"],
             ["#scenario=leader-election/first-election", "#exercise=cqrs", "#scenario=own.one/service"]])
-        files = {name.removeprefix(LIBRARY): base64.b64decode(data) for name, data in course["files"].items()}
+        files = {name.removeprefix(LIBRARY): data.encode() for name, data in course["files"].items()}
         self.assertEqual({Path(name).name for name in files if "/echo/" in name},
                          {"exercise.yaml", "answer.yaml", "skeleton.py", "task.md", "hints.md"})
         self.assertNotIn(b"#", files["exercises/echo/exercise.yaml"])
@@ -121,6 +121,19 @@ class CourseSite(ProgramTest):
         item = self.course()["units"][0]["items"][0]
         self.assertEqual((item["name"], item["title"]), ("cqrs", "Answer every request"))
 
+    def test_every_file_keeps_its_bytes(self) -> None:
+        contents = {"all.png": bytes(range(256)), "plain.txt": "größe </script>\r\n".encode(),
+                    "odd.txt": "\ufeff\0\x1b\x7f\x85\u202e".encode()}
+        for name, content in contents.items():
+            self.write(f"mine/one/echo/{name}", content)
+        self.write("mine/one/echo/task.md", "# Task\n\n" + "".join(f"[It]({name})\n" for name in contents))
+        self.choose("exercise: one/echo")
+        self.export()
+        files = {name: self.course()["files"][f"{LIBRARY}exercises/echo/{name}"] for name in contents}
+        self.assertIsInstance(files["plain.txt"], str)
+        self.assertEqual({name: data.encode() if isinstance(data, str) else base64.b64decode(data["base64"])
+                          for name, data in files.items()}, contents)
+
     def test_a_challenge_is_published_without_its_comments_and_solutions(self) -> None:
         self.choose("challenge: two/rush.yaml, { challenge: lunch-rush, id: first }")
         self.assertIn("mine/two/rush.yaml", self.export())
@@ -128,7 +141,7 @@ class CourseSite(ProgramTest):
         self.assertEqual([item[key] for key in ("type", "href", "summary", "extent")],
                          ["challenge", "#challenge=rush", "The till is too slow.", "3 min"])
         self.assertEqual(set(files), {f"{LIBRARY}challenges/{name}.yaml" for name in ("rush", "first")})
-        published = base64.b64decode(files[LIBRARY + "challenges/rush.yaml"])
+        published = files[LIBRARY + "challenges/rush.yaml"].encode()
         self.assertNotIn(b"#", published)
         self.assertIn(b"\n\n  Serve them all.", published)
         self.assertIn("private files", self.export("-o", "mine/two", code=2))

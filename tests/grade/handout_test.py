@@ -200,7 +200,8 @@ class Handout(ProgramTest):
         self.assertEqual(self.markers("site"), set())
         course = json.loads(self.text("site/index.html").removeprefix(ELEMENT).partition("<")[0])
         for name, data in course["files"].items():
-            self.write(f"module/{Path(name).relative_to('/share/orrery/scenarios')}", base64.b64decode(data))
+            self.write(f"module/{Path(name).relative_to('/share/orrery/scenarios')}",
+                       data if isinstance(data, str) else base64.b64decode(data["base64"]))
         self.assertEqual(self.digest("module/exercises/task"), self.digest("mine/task"))
         self.assertEqual(self.digest("module/challenges/rush.yaml"), self.digest("mine/rush.yaml"))
 

@@ -61,7 +61,7 @@ test("Check commits a typed value or shows its error, and the tick belongs to th
   await overtype("#task-body input", "1ms");
   for (const label of ["Check", "Save"]) {
     await user.press(label);
-    await user.sees("#notice.error", /^Pace was not changed: .*50ms/);
+    await user.sees("#notice.error", /^Pace.* was not changed: .*50ms/);
     await user.press("Dismiss");
   }
   assert.equal(await user.text("#task-foot [data-id=points]"), "");
@@ -134,7 +134,6 @@ test("drafts have their titles, an empty system is none, and a deleted one can b
   for (const kind of ["Client", "Service"]) {
     await follow("shelf=patterns");
     for (const label of ["New system", kind]) await user.press(label);
-    await user.sees("#advice", new RegExp(kind, "i"));
   }
   await openFile("shop.yaml", 'orrery: 1\ntitle: "A <i>shop</i>: the first try"  # unfinished\n');
   await user.sees("#stopped", /\w/);

@@ -138,9 +138,12 @@ class ModuleFiles {
         in_standard_layout(exercise::challenge_for_students(one)));
   }
 
+  // Text compresses better than its Base64, so only a file that JSON would change is encoded.
   Json json() const {
     Json encoded = Json::object();
-    for (const auto& [path, content] : files_) encoded[path.string()] = base64_of(content);
+    for (const auto& [path, content] : files_)
+      encoded[path.string()] =
+          parse_json(page::script_text(content)) == content ? Json(content) : Json{{"base64", base64_of(content)}};
     return encoded;
   }
 

@@ -27,7 +27,7 @@ import { fromBase64 } from "./streams.js";
  * @property {string} summary
  * @property {boolean} isFirst whether the site opens at the course instead of the patterns
  * @property {{title: string, summary: string, items: CourseItem[]}[]} units
- * @property {Record<string, string>} files in base64, by their path in the module
+ * @property {Record<string, string | {base64: string}>} files by their path in the module
  */
 
 /** @type {Course} */
@@ -39,7 +39,8 @@ export const course = {
 export const store = openWorkStore(course.identity, ".");
 
 /** For the file system of each instance of the module. */
-export const courseFiles = Object.fromEntries(Object.entries(course.files).map(([path, data]) => [path, fromBase64(data)]));
+export const courseFiles = Object.fromEntries(Object.entries(course.files)
+  .map(([path, data]) => [path, typeof data === "string" ? new TextEncoder().encode(data) : fromBase64(data.base64)]));
 
 // A lesson that shows this page names its frame, for live.css.
 document.body.dataset.frame = window.name;

@@ -9,6 +9,7 @@ import { makeDraggable, showMarks } from "./placing.js";
 import { currentOrder, isCurrent, session } from "./session.js";
 import { addMark, moveMarks } from "./spots.js";
 import { stage } from "./stage.js";
+import { trackCommit } from "./typed_field.js";
 
 /** @typedef {import("./types.js").Answers["editor"]} Answer */
 
@@ -52,7 +53,8 @@ function show(answer) {
  * @returns {Promise<unknown>} once the answer is drawn
  */
 export function tellEditor(event = {}) {
-  return queue = queue.then(() => ask(event)).then(answer => answer && show(answer)).catch(complain);
+  queue = queue.then(() => ask(event)).then(answer => answer && show(answer)).catch(complain);
+  return "act" in event || "drop" in event ? trackCommit(queue) : queue;
 }
 
 export const isEditorBusy = () => Boolean(editorLink.answer?.isPlacing || editorLink.answer?.items.some(({ isOpen }) => isOpen));

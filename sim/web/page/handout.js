@@ -1,8 +1,9 @@
 // What a student reads beside the editor: the task, the Python API, and the exercise's files.
 import { element, fillTabs, make } from "../../export/player/support.js";
 import { button, download } from "./controls.js";
-import { course, courseFiles } from "./course.js";
+import { courseFiles } from "./course.js";
 import { markdownNodes } from "./markdown.js";
+import { toBase64 } from "./streams.js";
 
 const TABS = ["Task", "Python API", "Files"], FILES_TAB = 2;
 const MOST_SHOWN_BYTES = 200000;
@@ -21,7 +22,7 @@ function revealFile(path) {
 
 /** @param {string} path @param {string} alt */
 const imageOf = (path, alt) => Object.assign(make("img", ""),
-  { alt, src: `data:image/${path.endsWith(".svg") ? "svg+xml" : path.split(".").pop()};base64,${course.files[path]}` });
+  { alt, src: `data:image/${path.endsWith(".svg") ? "svg+xml" : path.split(".").pop()};base64,${toBase64(courseFiles[path])}` });
 
 /** @param {string} page the path of a Markdown file @returns {import("./markdown.js").LinkMaker} */
 const linksOf = page => (href, label, isImage) => {

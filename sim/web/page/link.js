@@ -2,7 +2,7 @@
 import { gzipSync, strToU8 } from "fflate";
 import { gallery } from "./controls.js";
 import { courseItems, presentName } from "./course.js";
-import { fromBase64, gunzipped } from "./streams.js";
+import { fromBase64, gunzipped, toBase64 } from "./streams.js";
 
 const LONGEST_LINK = 32000, LONGEST_NAME = 255;
 const KEYS = ["with", "scenario", "variant", "seed", "at", "run", "diagram", "panel", "narration", "text"];
@@ -24,8 +24,7 @@ const CUT_SHORT = "it was cut short. Ask for the whole link";
 export function fragmentOf({ text, ...rest }) {
   const options = new URLSearchParams(Object.entries(rest).filter(([, value]) => (value ?? "") !== "").map(([key, value]) => [key, String(value)]));
   if (text !== undefined) {
-    const binary = Array.from(gzipSync(strToU8(text), { mtime: 0 }), byte => String.fromCharCode(byte)).join("");
-    options.set("text", btoa(binary).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, ""));
+    options.set("text", toBase64(gzipSync(strToU8(text), { mtime: 0 })).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, ""));
   }
   const fragment = (text === undefined ? "#" : WITH_TEXT) + options.toString().replace(/%2F/g, "/");
   return fragment.length > LONGEST_LINK ? undefined : fragment;

@@ -1,6 +1,7 @@
 // Version 0.5.0 identified the stages of a check by a checksum of all published files, with their prose.
 import { checksumOf } from "../../export/player/saved/entries.js";
-import { course, courseFiles, homeworkItem, store } from "./course.js";
+import { courseFiles, homeworkItem, store } from "./course.js";
+import { toBase64 } from "./streams.js";
 
 /** @typedef {import("../../export/player/saved/entries.js").Entry} Entry */
 
@@ -9,8 +10,8 @@ const LIBRARY = "/share/orrery/scenarios/";
 /** @param {import("./course.js").CourseItem} item */
 function releasedChecksum({ type, name }) {
   if (type === "challenge") return checksumOf(new TextDecoder().decode(courseFiles[`${LIBRARY}challenges/${name}.yaml`]));
-  return checksumOf(Object.entries(course.files).filter(([path]) => path.startsWith(`${LIBRARY}exercises/${name}/`))
-    .map(([path, data]) => [path, btoa(atob(data).replace(/\nstage: true\n$/, ""))]));
+  return checksumOf(Object.entries(courseFiles).filter(([path]) => path.startsWith(`${LIBRARY}exercises/${name}/`))
+    .map(([path, bytes]) => [path, btoa(atob(toBase64(bytes)).replace(/\nstage: true\n$/, ""))]));
 }
 
 /** @param {Entry} entry @returns {Entry} the same object, unless it has such a check of the present files */

@@ -20,7 +20,7 @@ export const hasPendingValue = () => Boolean(typed?.isConnected) || commits.size
 /** @param {Element} area */
 export const isTypingIn = area => area.contains(typed ?? null);
 
-/** @template Result @param {Promise<Result>} commit of a field's value. Actions wait for it. */
+/** @template Result @param {Promise<Result>} commit of a field's value, or of another edit. Actions wait for it. */
 export function trackCommit(commit) {
   commits.add(commit);
   return commit.finally(() => commits.delete(commit));
