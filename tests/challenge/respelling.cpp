@@ -219,7 +219,8 @@ class Respeller {
 std::string respelt(const YamlNode& design, RandomStream& random) { return Respeller(design, random).text(); }
 
 std::string fingerprint_of(const std::string& text, Duration length) {
-  const auto scenario = load_scenario_text(scenario_text_as(text, "design.yaml"));
+  // Another spelling can write out a default that has no effect, which a design may have.
+  const auto scenario = load_scenario_text(scenario_text_as(text + "\nx-generated: true\n", "design.yaml"));
   if (!scenario) return {};
   const auto result = launch([&] {
     return run_scenario(*scenario, {.seed = 1, .until = Instant() + length, .sinks = {}, .measures = false});

@@ -143,7 +143,7 @@ class CourseSite(ProgramTest):
         self.assertEqual(set(files), {f"{LIBRARY}challenges/{name}.yaml" for name in ("rush", "first")})
         published = files[LIBRARY + "challenges/rush.yaml"].encode()
         self.assertNotIn(b"#", published)
-        self.assertIn(b"\n\n  Serve them all.", published)
+        self.assertIn(rb"\n\nServe them all.", published)
         self.assertIn("private files", self.export("-o", "mine/two", code=2))
 
         self.orrery("exercise", "mine/two/rush.yaml", "original")

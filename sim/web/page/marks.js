@@ -1,6 +1,7 @@
 // The one rule for the state of an exercise or a challenge. A check counts only for exactly the files that it graded,
 // and for the present stages.
 import { filesChecksum } from "../../export/player/saved/entries.js";
+import { isSameJson } from "../../export/player/saved/entry_store.js";
 import { gallery } from "./controls.js";
 import { store } from "./course.js";
 
@@ -49,8 +50,10 @@ export function bestDesign(item) {
 
 /** What a card says. It also names the best design if that is better than the present one. @param {CourseItem} item */
 export function homeworkProgress(item) {
-  const mark = markOf(item), best = bestDesign(item), own = mark.state === "current" ? mark.check : undefined;
+  const files = store.read("homework", item.name), best = bestDesign(item);
+  const mark = best && isSameJson(best.value.work, files) ? markBy(item, best.value.work, best.value.check) : markOf(item);
+  const own = mark.state === "current" ? mark.check : undefined;
   const isBetter = best && (best.points - (own?.points ?? 0) || (own?.price ?? 0) - best.price) > 0;
-  return [markText(item, mark) || (store.read("homework", item.name) ? gallery.words.started : ""),
+  return [markText(item, mark) || (files ? gallery.words.started : ""),
     isBetter ? `best design: ${best.points} points at price ${best.price}` : ""].filter(Boolean).join(" · ");
 }
