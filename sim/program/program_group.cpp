@@ -135,7 +135,7 @@ void ProgramGroup::step(Context& ctx, Life& life, std::string_view on, std::stri
     }
   } catch (const Mistake& mistake) {
     fail(step_, mistake);
-    world_->print(step_.node, failure_->summary, true);
+    if (failure_) world_->print(step_.node, failure_->summary, true);
     world_->stop();
   }
 }

@@ -23,7 +23,8 @@ class Scenarios(UpgradeTest):
             self.assertEqual(done.stdout.count(": valid"), counts[release])
             # A session that ends with its connection publishes the will at once, so this knob never had an effect.
             remarks = [line for line in done.stderr.splitlines() if not line.startswith(" ")]
-            known = [line for line in remarks if "last-will.yaml" in line and "will_delay" in line]
+            known = [line for line in remarks if "will_delay" in line
+                     and ("last-will.yaml" in line or line.startswith("'will_delay' has no effect"))]
             self.assertEqual(remarks, known)
 
     def test_every_released_folder_is_run(self):

@@ -1,5 +1,6 @@
 """A setting that cannot take effect is an error, and no command writes one."""
-import suite
+import unittest
+
 from harness import ProgramTest
 
 TEXT = """orrery: 1
@@ -78,4 +79,4 @@ class IdleSettings(ProgramTest):
 
 
 if __name__ == "__main__":
-    suite.main()
+    unittest.main()

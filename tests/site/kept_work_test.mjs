@@ -54,21 +54,21 @@ test("Check commits a typed value or shows its error, and the tick belongs to th
     await user.sees("#shelf .progress", pattern);
     return user.text("#shelf .done");
   };
-  edit("two/rush.yaml", "goals:", "settings: [{ path: system.till.service_time, label: Pace, range: 50ms..100ms }]\ngoals:");
+  edit("two/rush.yaml", "parts:", "settings: [{ path: system.till.workers, label: Cashiers, range: 1..3 }]\n# parts:");
   publish("a", ITEMS, HEAD);
   await visit("a/index.html#challenge=rush");
   await user.press("Settings");
-  await overtype("#task-body input", "1ms");
+  await overtype("#task-body input", "9");
   for (const label of ["Check", "Save"]) {
     await user.press(label);
-    await user.sees("#notice.error", /^Pace.* was not changed: .*50ms/);
+    await user.sees("#notice.error", /^Cashiers.* was not changed: .*1 to 3/);
     await user.press("Dismiss");
   }
   assert.equal(await user.text("#task-foot [data-id=points]"), "");
-  await overtype("#task-body input", "55ms");
+  await overtype("#task-body input", "2");
   await user.withControl("Enter");
   await user.sees("#task-foot [data-id=points]", /^10 of 10/);
-  assert.match(await download("Save"), /service_time: 55ms/);
+  assert.match(await download("Save"), /workers: 2/);
   assert.ok(await card(/^✓ Passed at price 0$/));
 
   edit("two/rush.yaml", "Watch the queue.", "Watch the line.");

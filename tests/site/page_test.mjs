@@ -247,7 +247,8 @@ test("the editor marks errors at their lines and completes keys, and a draft sur
   await user.openFile("windows.yaml", Buffer.from("\ufeff" + SERVICE.replace(/\n/g, "\r\n"), "utf16le"));
   assert.equal(await user.ran(edited), first);
   await user.choose("Start screen");
-  for (const label of ["Continue", "A service · With"]) await user.press(label);
+  await user.press("Continue");
+  await user.press("A service\nmine.yaml");
   assert.equal(await user.ran(), edited);
   await user.openFile("picture.png", Buffer.from([137, 80, 78, 71, 0, 0, 1]));
   await user.sees("#notice", /picture.png.*error/);

@@ -217,7 +217,7 @@ class Unpacker {
   }
 
   std::string missing_homework(const SavedWork& work) const {
-    const std::string text = fmt::format("{} has no homework for {}", work.file, homework_name());
+    std::string text = fmt::format("{} has no homework for {}", work.file, homework_name());
     Names others;
     for (const auto& [name, files] : work.homework) others.insert(name);
     if (others.empty() || !exercise_.name_in_course.empty()) return text;
