@@ -235,7 +235,8 @@ TEST_CASE("a part is found although a nearer step would shut it out", "[slow]") 
 }
 
 TEST_CASE("an open setting at its default can add the section around it") {
-  const std::string open = "settings:\n  - { path: system.web.calls.stock.retry.max_attempts, label: It, range: 1..9 }\n";
+  const std::string open =
+      "settings:\n  - { path: system.web.calls.stock.retry.max_attempts, label: It, range: 1..9 }\n";
   const Challenge challenge = read_challenge_text(with_one(kText, "settings:\n", open), "shop.yaml").value();
   for (const std::string section : {"{}", "{ max_attempts: 3 }"})
     CHECK(receipt_of(design_of(challenge, with_one(challenge.start, "stock: { timeout: 2s }",

@@ -4,6 +4,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QScrollArea>
 #include <catch2/catch.hpp>
 
 #include "gui/analysed_window.h"

@@ -60,7 +60,7 @@ TEST_CASE("the form of a service has the times of its handlers in place of one t
   CHECK(desk.shows("field/error_rate"));
   const std::string id = "field/handles." + path_key_text("SELECT a.b") + ".service_time";
   CHECK(desk.part(id).text == "Service time of SELECT a.b");
-  CHECK(desk.part(id).field->value == "303ms");
+  CHECK(desk.part(id).field.value_or(gui::SettingField()).value == "303ms");
   desk.editor.enter(id, "2 s", false);
   REQUIRE(desk.has_changed());
   CHECK_THAT(desk.text(), Catch::Contains("SELECT a.b: { service_time: 2 s }"));
@@ -84,7 +84,7 @@ TEST_CASE("a form refuses a setting without an effect, and removes one that lose
     REQUIRE(desk.has_changed());
   }
   CHECK_THAT(desk.text(), !Catch::Contains("target"));
-  CHECK(desk.change->note == "Removed system.web.queue.target, which would have no effect.");
+  CHECK(desk.change.value_or(TextChange()).note == "Removed system.web.queue.target, which would have no effect.");
 }
 
 TEST_CASE("a click on a group adds it to an empty stage, and otherwise lists its places") {
