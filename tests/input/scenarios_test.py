@@ -49,7 +49,7 @@ class Forms(InputCase):
             QUEUE + "network: {\n\tbandwidth: 10Gbps,\n\tlatency: 50 µs }\n",
             QUEUE + "network: { bandwidth: 10Gb/s }\n",
             QUEUE + "network: { bandwidth: 1.25 GBps }\n",
-            changed(QUEUE, "kind: client", "kind: client\n    session: False"),
+            changed(QUEUE, "kind: service", "kind: service\n    effects: False"),
             changed(QUEUE, "4s", "4 s").replace("5/s", "5 /s").replace("mean=2ms", "mean = 2e-3 s"),
             changed(QUEUE, "exponential mean=2ms", "exponential mean=2\u00a0ms"),
         ]:
