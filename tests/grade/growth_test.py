@@ -1,8 +1,8 @@
 """A grade folder only grows: further assignments, late files, regrades and refusals lose no result."""
 import json
 import shutil
+import unittest
 
-import suite
 from design_test import CHALLENGE, FORBIDDEN, SOLVED, START
 from feedback_test import zipped
 from harness import ProgramTest
@@ -176,4 +176,4 @@ class Answers(ProgramTest):
 
 
 if __name__ == "__main__":
-    suite.main()
+    unittest.main()
