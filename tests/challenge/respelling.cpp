@@ -220,7 +220,7 @@ std::string respelt(const YamlNode& design, RandomStream& random) { return Respe
 
 std::string fingerprint_of(const std::string& text, Duration length) {
   // Another spelling can write out a default that has no effect, which a design may have.
-  const auto scenario = load_scenario_text(scenario_text_as(text + "\nx-generated: true\n", "design.yaml"));
+  const auto scenario = load_tree(parse_map(text).value_or(empty_map()));
   if (!scenario) return {};
   const auto result = launch([&] {
     return run_scenario(*scenario, {.seed = 1, .until = Instant() + length, .sinks = {}, .measures = false});

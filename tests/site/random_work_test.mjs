@@ -114,7 +114,7 @@ function scenarioRoom(student, unique) {
     async look() {
       await typeSeed();
       await user.press("Story");
-      await user.sees("#run-name", /seed/i);
+      await user.sees("#run-name", `eed ${model.text}`);
       await hasRun();
       const before = await student.storage();
       await user.chooseRun("One worker");
