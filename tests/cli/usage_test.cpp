@@ -126,12 +126,11 @@ TEST_CASE("the help of list names every topic (long)") {
 }
 
 // The script without the tree around it: whatever it answers, it answers without a build.
-TEST_CASE("the script answers help and slips without a build, and knows the commands of the program (sampled)") {
+TEST_CASE("the script answers help and slips without a build, and the program lists its commands (sampled)") {
   const orrery::test::TemporaryFolder folder;
   const std::string script = folder.file("orrery");
   std::filesystem::copy_file(ORRERY_SOURCE_DIR "/orrery", script);
   std::filesystem::create_directory_symlink(ORRERY_SOURCE_DIR "/tests", folder.file("tests"));
-  std::filesystem::create_directory_symlink(ORRERY_SOURCE_DIR "/sim", folder.file("sim"));
   const auto ask = [&](const std::vector<std::string>& arguments) {
     return orrery::test::run_command(script, arguments);
   };
@@ -146,13 +145,11 @@ TEST_CASE("the script answers help and slips without a build, and knows the comm
     CHECK(has(brief, " " + name));
     CHECK(has(whole, "\n  " + name + " "));
     CHECK(orrery_command({"help", name}).exit_code == 0);
-    CHECK(ask({"help", name}).exit_code == 0);
   }
-  for (const std::string& name : known) CHECK(has(help.out, "./orrery " + name + " "));
+  CHECK(has(help.out, "./orrery run leader-election/leader-crash"));
+  CHECK(ask({"help", "run"}).out == help.out);
   CHECK(ask({"sweep", "--help"}).out == help.out);
   const std::vector<std::pair<std::vector<std::string>, std::string>> slips = {
-      {{"rum"}, "orrery: unknown command 'rum'\n"},
-      {{"help", "rum"}, "orrery: help: unknown command 'rum'\n"},
       {{"sweep", "--shw", "3"}, "orrery: sweep: unknown option '--shw'\n"},
       {{"test", "--hlp"}, "orrery: test: unknown option '--hlp'\n"},
       {{"published", "--trails=3"}, "orrery: published: unknown option '--trails=3'\n"},

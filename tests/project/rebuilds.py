@@ -35,7 +35,6 @@ target_link_libraries(orrery PRIVATE $ENV{SYSTEM}/libsystem.a)
 int library();
 int main() { printf("%d%d%d%d%d %s", PRECOMPILED, INCLUDED, SYSTEM, library(), COMPILER, __FILE__); }
 """,
-    "sim/commands/describe/command_list.h": "",
     "sim/precompiled.h": "#pragma once\n#define PRECOMPILED 1\n",
     "sim/included.h": "#define INCLUDED 1\n",
     "install.cmake": "",
@@ -43,6 +42,7 @@ int main() { printf("%d%d%d%d%d %s", PRECOMPILED, INCLUDED, SYSTEM, library(), C
     # The packages count as installed.
     "build/.packages-run": "",
 }
+needs_dpkg = unittest.skipUnless(shutil.which("dpkg-query"), "the script follows only the upgrades of dpkg")
 needs_ccache = unittest.skipUnless(shutil.which("ccache") or os.environ.get("ORRERY_CI"), "ccache is not installed")
 
 
@@ -54,7 +54,9 @@ class Rebuilds(unittest.TestCase):
         self.system = self.folder / "system"
         self.system.mkdir()
         self.environment = os.environ | {"CCACHE_DIR": str(self.folder / "cache"), "SYSTEM": str(self.system),
-                                         "CXX": str(self.system / "c++"), "CXXFLAGS": ""}
+                                         "CXX": str(self.system / "c++"), "CXXFLAGS": "",
+                                         "DPKG_ADMINDIR": str(self.system)}
+        self.packages = {}
         for install in (self.install_compiler, self.install_header, self.install_library):
             install(1)
 
@@ -62,15 +64,24 @@ class Rebuilds(unittest.TestCase):
         (self.system / name).write_text(text)
         os.utime(self.system / name, OLD)
 
+    def register(self, package, version):
+        self.packages[package] = version
+        (self.system / "status").write_text("".join(
+            f"Package: {name}\nStatus: install ok installed\nVersion: {number}\nArchitecture: all\n"
+            "Maintainer: none\nDescription: none\n\n" for name, number in self.packages.items()))
+
     def install_header(self, value):
+        self.register("libheader-dev", value)
         self.install("system.h", f"#pragma once\n#define SYSTEM {value}\n")
 
     def install_compiler(self, value):
+        self.register("clang-19", value)
         self.install("c++", f'#!/bin/sh\nexec {COMPILER} -DCOMPILER={value} -Wno-unused-command-line-argument "$@"\n')
         (self.system / "c++").chmod(0o755)
         os.utime(self.system / "c++", (OLD[0], OLD[1] + value))
 
     def install_library(self, value):
+        self.register("libsystem-dev", value)
         self.install("library.cpp", f"int library() {{ return {value}; }}\n")
         subprocess.run([COMPILER, "-c", "-fPIC", "library.cpp"], cwd=self.system, check=True)
         subprocess.run(["ar", "rcs", "libsystem.a", "library.o"], cwd=self.system, check=True)
@@ -100,6 +111,14 @@ class Rebuilds(unittest.TestCase):
         counts = subprocess.check_output(["ccache", "--print-stats", "--zero-stats"], env=self.environment, text=True)
         return int(dict(line.split("\t") for line in counts.splitlines() if "\t" in line)["cache_miss"])
 
+    def test_the_first_build_shows_its_progress_and_a_later_run_is_silent(self):
+        clone = self.clone("clone")
+        self.assertRegex(self.check(clone, "11111"), r"orrery: \[\d/\d\] Building")
+        self.assertEqual(self.check(clone, "11111"), "")
+        self.register("libnew-dev", 1)
+        self.assertEqual(self.check(clone, "11111"), "")
+
+    @needs_dpkg
     def test_an_update_of_the_system_with_old_dates_is_noticed(self):
         clone = self.clone("clone")
         self.check(clone, "11111")
@@ -109,11 +128,13 @@ class Rebuilds(unittest.TestCase):
             self.assertIn("has changed", self.check(clone, values))
             self.assertEqual(self.check(clone, values), "")
 
-    def test_an_update_after_a_failed_or_interrupted_build_is_noticed(self):
+    @needs_dpkg
+    def test_an_update_after_a_failed_build_is_noticed(self):
         clone = self.clone("clone")
-        (clone / "sim/included.h").write_text("#error\n")
-        self.assertEqual(self.orrery(clone).returncode, 3)
-        (clone / "build/release/.system-files").unlink()
+        (clone / "sim/included.h").write_text("#error a mistake\n")
+        done = self.orrery(clone)
+        self.assertEqual((done.returncode, done.stdout), (3, ""))
+        self.assertRegex(done.stderr, r"(?s)included.h:1:\d+: error: .*a mistake.*the build failed")
         (clone / "sim/included.h").write_text(FILES["sim/included.h"])
         self.install_header(20)
         self.check(clone, "112011")
@@ -140,8 +161,9 @@ class Rebuilds(unittest.TestCase):
         self.check(lenient, "11111")
         self.misses()
         for _ in range(2):
-            self.assertEqual(self.orrery(strict, CXXFLAGS="-Werror").returncode, 3)
-            self.assertIn("unused variable", (strict / "build/release/build.log").read_text())
+            done = self.orrery(strict, CXXFLAGS="-Werror")
+            self.assertEqual(done.returncode, 3)
+            self.assertIn("unused variable", done.stderr)
         self.assertEqual(self.misses(), 0)
 
     def test_a_cache_that_cannot_be_written_does_not_stop_the_build(self):

@@ -22,14 +22,13 @@ class Script(unittest.TestCase):
         for name in ("tests/commands.sh", "tests/requirements.txt", "sim/site/fetch.sh"):
             (self.home / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.home / name)
-        (self.home / "sim/commands").symlink_to(ROOT / "sim/commands")
         for tool in ("dpkg-query", "sleep", "apt-get", "apt-cache", "clang++-19"):
             self.mock(tool, "true")
         self.mock_python(f'exec {sys.executable} "$@"')
         self.mock("node", "echo v26.0.0")
         self.mock("npm", "true")
         self.mock("sudo", '[ "$1" = -n ] || exec "$@"')
-        self.mock("cmake", "echo error: reached the build; exit 1")
+        self.mock("cmake", "[ $1 = --version ] || echo error: reached the build >&2; exit 1")
 
     def mock(self, name, body):
         (self.home / name).write_text(f"#!/bin/sh\n{body}\n")
@@ -88,18 +87,12 @@ class Script(unittest.TestCase):
             (self.home / "memory.max").write_text(f"{limit}\n")
             self.assertIn(f"--parallel {jobs} ", self.calls_of_first_build())
 
-    def test_progress_has_the_share_done_and_the_time_left(self):
-        (self.home / "build/release/Unity").mkdir(parents=True)
-        steps = ""
-        for number, (percent, seconds) in enumerate([(1, 9.5), (24, 100), (1, 101), (64, 360), (10, 380)], 1):
-            (self.home / f"{number}.cpp").write_text("x" * (1000 * percent - 1))
-            (self.home / f"build/release/Unity/{number}.cxx").write_text(f'#include "{self.home}/{number}.cpp"\n')
-            steps += f"echo '[{number}/5 {seconds}] Building CXX object Unity/{number}.cxx.o'\n"
-        for tool in ("cmake", "ninja"):
-            self.mock(tool, steps)
-        lines = [line for line in self.orrery("list").stderr.splitlines() if "building" in line]
-        self.assertEqual(lines, ["orrery: building, 1% done", "orrery: building, 25% done, about 5 min left",
-                                 "orrery: building, 90% done, less than a minute left"])
+    def test_the_program_judges_the_name_of_a_command(self):
+        self.mock("cmake", f'install -D "{os.environ["ORRERY_PROGRAM"]}" build/release/sim/cli/orrery')
+        for arguments in (["rum"], ["rum", "--help"], ["help", "rum"]):
+            done = self.orrery(*arguments)
+            self.assertEqual(done.returncode, 2)
+            self.assertIn("unknown command 'rum' (did you mean 'run'?)", done.stderr)
 
     @suite.slow
     @needs_apt

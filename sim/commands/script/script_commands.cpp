@@ -32,14 +32,18 @@ constexpr ScriptCommand kScriptCommands[] = {
      "that the seed generates), --out DIR (for the scenario file of each finding; default sweep-findings). With "
      "`ledger`, it checks the count of lost writes against a final read. With pattern "
      "names, or all, it runs their scenarios at SEEDS (default 1..200); --no-aims then fails only for a wrong result, "
-     "and not for a missed bound."},
+     "and not for a missed bound. With `planted`, it measures how quickly `fuzz` finds planted bugs, and takes BUG..., "
+     "--seconds N, --runs N, --seed N, --no-shrink, --show and --no-aims."},
     {"published", "Repeat published experiments and compare the results",
      "Arguments: --only PART, --trials N (elections per experiment), --seed N (first seed), --set PATH=VALUE (a custom "
      "election experiment; repeatable). Once the program is built, --help lists the parts and paths."},
     {"measured", "Compare predictions with measurements of real systems",
      "Arguments: CASE... (default: all), --write (update the stored results)."},
     {"differential", "Compare with real products at random settings", "Arguments: STEP. Its --help lists the steps."},
-    {"bench", "Run the benchmarks", "Arguments are passed to Google Benchmark, such as --benchmark_filter=phold."},
+    {"bench", "Run the benchmarks",
+     "Arguments are passed to Google Benchmark, such as --benchmark_filter=phold. With `growth`, it prints how the "
+     "cost "
+     "of each kind grows with its size. With `links`, it compares the network model with ns-3."},
     {"pictures", "Retake the pictures of the manual", "Arguments: FILE... (default: all files in docs/pictures)."},
     {"setup", "Install the build dependencies and build the command", "It takes no arguments."},
 };
