@@ -78,6 +78,16 @@ else()
   add_library(libcsv UNKNOWN IMPORTED)
   set_target_properties(libcsv PROPERTIES
     IMPORTED_LOCATION ${LIBCSV_LIBRARY} INTERFACE_INCLUDE_DIRECTORIES ${LIBCSV_INCLUDE_DIR})
+  # The target in utfcpp's own package has another name in each major version.
+  find_path(UTFCPP_INCLUDE_DIR utf8cpp/utf8.h REQUIRED)
+  add_library(utfcpp INTERFACE IMPORTED)
+  target_include_directories(utfcpp INTERFACE ${UTFCPP_INCLUDE_DIR})
+  # Each shared library slows the start of every command.
+  find_path(PUGIXML_INCLUDE_DIR pugixml.hpp REQUIRED)
+  find_library(PUGIXML_LIBRARY NAMES libpugixml.a pugixml REQUIRED)
+  add_library(libpugixml UNKNOWN IMPORTED)
+  set_target_properties(libpugixml PROPERTIES
+    IMPORTED_LOCATION ${PUGIXML_LIBRARY} INTERFACE_INCLUDE_DIRECTORIES ${PUGIXML_INCLUDE_DIR})
 endif()
 
 include(targets.cmake)

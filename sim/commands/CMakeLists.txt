@@ -12,7 +12,7 @@ orrery_library(command_common cold
   SOURCES ${common} ../experiment/catalog.cpp ../experiment/seeds.cpp ../analysis/fuzz/catalog.cpp ../import/catalog.cpp
           ../teaching/catalog.cpp ../teaching/course/catalog.cpp ../teaching/lesson/catalog.cpp
   LINKS orrery_run
-  PRIVATE_LINKS orrery_run_file ZLIB::ZLIB)
+  PRIVATE_LINKS orrery_run_file orrery_input)
 orrery_unit(orrery_command_common all .)
 if(EMSCRIPTEN)
   return()

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "input/xml_tags.h"
+#include "input/xml_document.h"
 
 namespace orrery {
 namespace {
@@ -43,11 +43,12 @@ bool is_bare(std::string_view value) {
 }
 
 // The speeds of a processor's states are a list.
-std::string check(const XmlTags& tags, const XmlAttribute& attribute) {
-  const auto figure = std::find_if(kFigures.begin(), kFigures.end(),
-                                   [&](const Figure& known) { return known.attribute == attribute.name; });
+std::string check(const XmlDocument& document, pugi::xml_attribute attribute) {
+  const std::string_view name = attribute.name(), value = document.written_value(attribute);
+  const auto figure =
+      std::find_if(kFigures.begin(), kFigures.end(), [&](const Figure& known) { return known.attribute == name; });
   if (figure == kFigures.end()) return {};
-  for (std::string_view left = attribute.value; !left.empty();) {
+  for (std::string_view left = value; !left.empty();) {
     std::string_view one = left.substr(0, left.find(','));
     left.remove_prefix(std::min(left.size(), one.size() + 1));
     while (!one.empty() && is_blank(one.front())) one.remove_prefix(1);
@@ -56,9 +57,9 @@ std::string check(const XmlTags& tags, const XmlAttribute& attribute) {
     if (!left.empty() && left[0] >= '0' && left[0] <= '9')
       return fmt::format(
           "{}: in {}=\"{}\" the comma separates two values: use a decimal point, and no thousands separators",
-          tags.line_of(attribute.value), attribute.name, attribute.value);
-    return fmt::format("{}: {}=\"{}\" has no unit: write {}{}, for example", tags.line_of(attribute.value),
-                       attribute.name, attribute.value, one, figure->example);
+          document.line_of(value), name, value);
+    return fmt::format("{}: {}=\"{}\" has no unit: write {}{}, for example", document.line_of(value), name, value, one,
+                       figure->example);
   }
   return {};
 }
@@ -66,23 +67,27 @@ std::string check(const XmlTags& tags, const XmlAttribute& attribute) {
 }  // namespace
 
 std::string unitless_figure(std::string_view xml) {
-  for (XmlTags tags(xml); tags.next();)
-    for (const XmlAttribute& attribute : tags.attributes())
-      if (std::string found = check(tags, attribute); !found.empty()) return found;
+  const XmlDocument document(xml);
+  for (const pugi::xml_node element : document.elements())
+    for (const pugi::xml_attribute attribute : element.attributes())
+      if (std::string found = check(document, attribute); !found.empty()) return found;
   return {};
 }
 
 std::string unnamed_mistake(std::string_view xml) {
-  bool is_over = false;
-  for (XmlTags tags(xml); tags.next();) {
-    if (is_over)
-      return fmt::format("{}: <{}> appears after the end of the platform", tags.line_of(tags.name()), tags.name());
-    is_over = tags.name() == "/platform";
-    const std::string_view from = tags.value("src");
-    if (tags.name() == "route" && !from.empty() && from == tags.value("dst"))
+  const XmlDocument document(xml);
+  for (const pugi::xml_node element : document.elements()) {
+    const std::string_view name = element.name(), from = element.attribute("src").value();
+    if (element == document.root().next_sibling())
+      return fmt::format("{}: <{}> appears after the end of the platform",
+                         document.line_of(document.start_tag(element)), name);
+    if (name == "route" && !from.empty() && from == element.attribute("dst").value())
       return fmt::format("{}: the zone's routing does not support a route from '{}' to itself",
-                         tags.line_of(tags.name()), from);
+                         document.line_of(document.start_tag(element)), from);
   }
+  if (const pugi::xml_parse_result& result = document.result(); !result)
+    return fmt::format("{}: this is not well-formed XML ({})", document.line_of(xml.substr(result.offset)),
+                       result.description());
   return {};
 }
 

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "input/platform_profiles.h"
+#include "input/platform_text.h"
 #include "output/digest.h"
 
 namespace orrery::experiment {
@@ -24,7 +25,8 @@ InputFile::Stamp stamp_of(const fs::path& path) {
   return {fs::file_size(path, ignored), fs::last_write_time(path, ignored)};
 }
 
-std::string with_profiles_renamed(std::string_view xml, const std::map<std::string_view, std::string_view>& names) {
+std::string with_profiles_renamed(const std::string& bytes, const std::map<std::string_view, std::string_view>& names) {
+  const std::string xml = prepare_platform_text(bytes).xml;
   std::string text;
   std::size_t copied = 0;
   for (const std::string_view value : profile_names(xml)) {
@@ -86,7 +88,8 @@ tl::expected<std::vector<InputFile>, std::string> InputRecorder::take() {
     if (named.kind != InputKind::platform) continue;
     auto& references = source_of(named.path).references;
     if (!references) {
-      const std::vector<std::string_view> values = profile_names(*input->content);
+      const std::string xml = prepare_platform_text(*input->content).xml;
+      const std::vector<std::string_view> values = profile_names(xml);
       const std::set<std::string_view> distinct(values.begin(), values.end());
       references.emplace(distinct.begin(), distinct.end());
     }

@@ -1,6 +1,6 @@
 orrery_library(input warm
   LINKS orrery_core
-  PRIVATE_LINKS libcsv ZLIB::ZLIB)
+  PRIVATE_LINKS libcsv libpugixml ZLIB::ZLIB)
 
 set(version ${CMAKE_CURRENT_BINARY_DIR}/version.cpp)
 add_custom_target(orrery_version BYPRODUCTS ${version} VERBATIM

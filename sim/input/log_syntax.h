@@ -20,6 +20,6 @@ struct ConvertedLog {
 };
 
 // Nothing if the text has none of these syntaxes. `name` is the file's name in errors.
-std::optional<ConvertedLog> convert_log(const std::string& name, std::string_view text);
+Read<std::optional<ConvertedLog>> convert_log(const std::string& name, std::string_view text);
 
 }  // namespace orrery

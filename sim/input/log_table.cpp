@@ -39,7 +39,9 @@ Read<ConvertedLog> open_log_text(const std::string& name, std::string bytes, con
     bytes = *std::move(unpacked);
   }
   bytes = decode_text(std::move(bytes));
-  if (auto converted = convert_log(name, bytes)) return *std::move(converted);
+  auto converted = convert_log(name, bytes);
+  if (!converted) return tl::unexpected(converted.error());
+  if (*converted) return **std::move(converted);
   const auto is_heading = [&](const ColumnHeading& heading) {
     return is_known(heading) || heading.text == "metric_name" || heading.text == "Request Count";
   };

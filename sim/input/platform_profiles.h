@@ -8,7 +8,7 @@
 
 namespace orrery {
 
-// The values of the attributes `file` and `*_file`, as views into the text.
+// The values of the attributes `file` and `*_file`, as views into the text, which prepare_platform_text() made.
 std::vector<std::string_view> profile_names(std::string_view xml);
 
 // The file that SimGrid reads for one of those names; empty if there is none.

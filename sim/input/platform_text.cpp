@@ -4,7 +4,7 @@
 #include <array>
 #include <string_view>
 
-#include "input/xml_tags.h"
+#include "input/xml_document.h"
 #include "text/text_encoding.h"
 
 namespace orrery {
@@ -29,21 +29,23 @@ PlatformText prepare_platform_text(std::string bytes) {
   PlatformText out{decode_text(std::move(bytes)), {}};
   std::string& xml = out.xml;
   if (xml.find(std::string(kNoBreakSpace) + '<') != std::string::npos) xml = with_plain_spaces(std::move(xml));
-  XmlTags tags(xml);
-  if (!tags.next() || tags.name() != "platform") return out;
-  const auto root = static_cast<std::size_t>(tags.text().data() - xml.data());
+  const XmlDocument document(xml);
+  if (std::string_view(document.root().name()) != "platform") return out;
+  const std::size_t root = document.offset_of(document.start_tag(document.root()));
   // SimGrid's parser knows neither this attribute of the declaration nor what to say about it.
   if (const std::size_t end = xml.find("?>"); end < root && xml.rfind("standalone", end) != std::string::npos)
     blank_out(xml, std::string_view(xml).substr(0, end + 2));
-  for (bool in_config = false; tags.next();) {
-    if (tags.name() == "config" || tags.name() == "/config")
-      in_config = !tags.text().ends_with("/>") && tags.name() == "config";
-    if (!in_config || tags.name() != "prop" || !is_for_another_tool(tags.value("id"))) continue;
-    out.ignored.emplace_back(tags.value("id"));
-    const bool has_end_tag = !tags.text().ends_with("/>");
-    blank_out(xml, tags.text());
-    if (has_end_tag && tags.next() && tags.name() == "/prop") blank_out(xml, tags.text());
-  }
+  for (const pugi::xml_node config : document.root().children("config"))
+    for (const pugi::xml_node setting : config.children("prop")) {
+      const std::string_view key = setting.attribute("id").value(), tag = document.start_tag(setting);
+      if (!is_for_another_tool(key)) continue;
+      out.ignored.emplace_back(key);
+      const std::size_t begin = document.offset_of(tag);
+      const std::size_t end_tag = tag.ends_with("/>") ? std::string::npos : xml.find("</prop", begin);
+      blank_out(xml, tag);
+      if (end_tag != std::string::npos)
+        blank_out(xml, std::string_view(xml).substr(end_tag, xml.find('>', end_tag) + 1 - end_tag));
+    }
   if (xml.rfind("<!DOCTYPE", root) == std::string::npos)
     xml.insert(root, R"(<!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">)");
   return out;

@@ -23,7 +23,8 @@ QT_PLUGINS = ["platforms/libqoffscreen.so", "platforms/libqxcb.so", "platforms/l
 FONTS = {"fonts-inter": r"Inter-.*\.[ot]tf", "fonts-jetbrains-mono": r"JetBrainsMono-.*\.ttf",
          "fonts-dejavu-core": r"DejaVuSans(-Bold)?\.ttf"}
 # Compiled into the programs, so ldd does not show them.
-HEADER_PACKAGES = ["libcli11-dev", "libexpected-dev", "librandom123-dev", "nlohmann-json3-dev"]
+HEADER_PACKAGES = ["libcli11-dev", "libexpected-dev", "libpugixml-dev", "librandom123-dev", "libutfcpp-dev",
+                   "nlohmann-json3-dev"]
 NOTICE = """Orrery is licensed under Apache-2.0; see Orrery.txt. This archive also contains unmodified files of the
 following packages of {system}. PACKAGE.txt is the licence notice of each, and common-licenses has the
 texts that the notices refer to. Some are under the LGPL or the GPL: you may replace any library in lib, and

@@ -118,10 +118,12 @@ fetch emscripten binary_package emscripten/trixie 3.1.69+dfsg \
   --exclude={lto,pic,lto-pic,emscripten/test,'lib*-mt*.a','lib*-ww*.a','lib*san*.a','libwasmfs*.a'}
 fetch boost binary_package libboost1.74-dev/bookworm 1.74.0+ds1
 fetch expected binary_package libexpected-dev/bookworm 1.0.0~dfsg
+fetch utfcpp binary_package libutfcpp-dev/bookworm 3.2.3
 fetch cli11 source_package cli11/bookworm 8143d20b688e98ccce8e24562d3b68e5f47c12e896c42c7ca8553dbde5bed55d
 fetch fmt source_package fmtlib/bookworm 84ce1c2d0be3a9863935137969dcec6970125caac032f82474640bfc81463583
 fetch json source_package nlohmann-json3/bookworm d69f9deb6a75e2580465c6c4c5111b89c4dc2fa94e3a85fcd2ffcd9a143d9273
 fetch libcsv source_package libcsv/bookworm 06fddfaca720a4be7603bad63eb1833bca5b6c5a69b42b1c518a02cda2a73aef
+fetch pugixml source_package pugixml/bookworm 5c5ad5d7caeb791420408042a7d88c2c6180781bf218feca259fd9d840a888e1
 fetch random123 source_package librandom123/bookworm 0ed9bf1de7732303f35529ff9b42b0ab84e1fbeaad8ba97768440d8e2b109e87
 fetch simgrid source_package simgrid/bookworm 4b413d8e9d9b29b8e086b2f3edaec5b1149d7eb52b2e134f1ed13d30891ece7b \
   --exclude={doc,docs,examples,teshsuite}

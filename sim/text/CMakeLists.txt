@@ -1,1 +1,1 @@
-orrery_library(text hot LINKS fmt::fmt tl::expected)
+orrery_library(text hot LINKS fmt::fmt tl::expected PRIVATE_LINKS utfcpp)

@@ -1,21 +1,18 @@
 #include "text/text_encoding.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <fstream>
+#include <iterator>
 #include <system_error>
+
+#include <utf8cpp/utf8.h>
 
 namespace orrery {
 namespace {
 
-void append_utf8(std::string& text, std::uint32_t code) {
-  constexpr std::array<std::uint32_t, 4> kLeads = {0x00, 0xC0, 0xE0, 0xF0};
-  std::size_t more = (code >= 0x80 ? 1 : 0) + (code >= 0x800 ? 1 : 0) + (code >= 0x10000 ? 1 : 0);
-  text += static_cast<char>(kLeads[more] | code >> (6 * more));
-  while (more-- > 0) text += static_cast<char>(0x80 | (code >> (6 * more) & 0x3F));
-}
-
+// A lone surrogate becomes ill-formed UTF-8, which a reader can report with its line. utf8::utf16to8 would throw, and
+// its unchecked form would swallow the next character.
 std::string from_utf16(std::string_view bytes, bool is_big_endian) {
   const auto unit = [&](std::size_t at) -> std::uint32_t {
     return static_cast<std::uint8_t>(bytes[at + (is_big_endian ? 0 : 1)]) << 8 |
@@ -28,7 +25,7 @@ std::string from_utf16(std::string_view bytes, bool is_big_endian) {
       at += 2;
       code = 0x10000 + ((code & 0x3FF) << 10 | (unit(at) & 0x3FF));
     }
-    append_utf8(text, code);
+    utf8::unchecked::append(code, std::back_inserter(text));
   }
   return text;
 }
@@ -57,30 +54,17 @@ std::string decode_text(std::string bytes) {
   return bytes;
 }
 
-// Unicode 15, table 3-7.
 std::size_t utf8_length(std::string_view bytes) {
-  const auto byte = [&](std::size_t at) { return static_cast<std::uint8_t>(bytes[at]); };
-  const std::uint8_t lead = byte(0);
-  if (lead < 0x80) return 1;
-  const std::size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : 2;
-  if (lead < 0xC2 || lead > 0xF4 || bytes.size() < length) return 0;
-  for (std::size_t at = 1; at < length; ++at)
-    if ((byte(at) & 0xC0) != 0x80) return 0;
-  // Overlong forms, surrogates, and what lies beyond U+10FFFF.
-  const std::uint8_t second = byte(1);
-  if (lead == 0xE0 && second < 0xA0) return 0;
-  if (lead == 0xED && second > 0x9F) return 0;
-  if (lead == 0xF0 && second < 0x90) return 0;
-  if (lead == 0xF4 && second > 0x8F) return 0;
-  return length;
+  if (static_cast<std::uint8_t>(bytes[0]) < 0x80) return 1;
+  for (std::size_t length = 2; length <= std::min<std::size_t>(bytes.size(), 4); ++length)
+    if (utf8::is_valid(bytes.begin(), bytes.begin() + length)) return length;
+  return 0;
 }
 
 std::string utf8_or_latin1(std::string bytes) {
-  std::string_view rest = bytes;
-  for (std::size_t length = 0; !rest.empty() && (length = utf8_length(rest)) != 0;) rest.remove_prefix(length);
-  if (rest.empty()) return bytes;
+  if (utf8::is_valid(bytes.begin(), bytes.end())) return bytes;
   std::string text;
-  for (const char byte : bytes) append_utf8(text, static_cast<std::uint8_t>(byte));
+  for (const char byte : bytes) utf8::append(static_cast<std::uint8_t>(byte), std::back_inserter(text));
   return text;
 }
 

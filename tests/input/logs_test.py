@@ -236,6 +236,20 @@ class Formats(LogCase):
         results = "timeStamp,elapsed,label\n1700000000000,50,item\n1700000000050,20,item-0\n"
         self.assertIn("2 rows; 2 arrivals", self.accepted(self.arrivals(results)).stdout)
 
+    def test_jmeter_xml_may_break_off_but_another_mistake_names_its_line(self):
+        start = '<testResults>\n<httpSample t="5" ts="1700000000000"/>\n<httpSample t="5" ts="1700000001000"/>\n'
+        third = '<httpSample t="5" ts="1700000002000"/>\n'
+        for ending in ("", third[:24]):
+            self.assertIn("2 rows; 2 arrivals over 1 s", self.accepted(self.arrivals(start + ending)).stdout)
+        # JMeter appends a second header to the file of a test that was killed.
+        appended = start + '<?xml version="1.0"?>\n<testResults>\n' + third + "</testResults>\n"
+        self.assertIn("3 rows; 3 arrivals over 2 s", self.accepted(self.arrivals(appended)).stdout)
+        self.assert_refused(self.arrivals(start + third.replace('"5"', "5") + third + "</testResults>\n"),
+                            "arrivals:4: this is not well-formed XML")
+
+    def test_zeros_after_a_gzip_file_are_padding(self):
+        self.assertIn("2 arrivals", self.accepted(self.arrivals(gzip.compress(b"1\n2\n") + bytes(9))).stdout)
+
     def test_another_table_of_metrics_is_not_taken_for_k6(self):
         metrics = "metric_name,timestamp,metric_value\nlatency,1700000000,0.25\n"
         self.assertEqual(self.fingerprint(self.samples(metrics, "column=metric_value")),

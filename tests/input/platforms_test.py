@@ -34,6 +34,7 @@ class Platforms(InputCase):
         plain = self.fingerprint(self.scenario(PLATFORM))
         for platform in [IDLE, changed(PLATFORM, '"1Gf"', '"1Gf, 0f"'), changed(PLATFORM, DOCTYPE, ""),
                          configured("smpi/coll-selector", "model-check/max-depth", "tracing/smpi"),
+                         changed(configured("smpi/os"), '"1"/>', '"a>b"></prop>'),
                          changed(PLATFORM, "?>", " standalone='no'?>"),
                          "\ufeff" + PLATFORM, PLATFORM.replace("\n", "\r"), PLATFORM.encode("utf-16"),
                          PLATFORM.replace("  ", "\u00a0\u00a0")]:
@@ -43,6 +44,17 @@ class Platforms(InputCase):
     def test_ignored_settings_are_reported(self):
         done = self.orrery("validate", self.write("s.yaml", self.scenario(configured("smpi/coll-selector"))))
         self.assertIn("have no effect here: smpi/coll-selector", done.stdout + done.stderr)
+
+    @suite.slow
+    def test_a_batch_finds_the_profile_in_any_form_of_the_platform(self):
+        tables = set()
+        for number, platform in enumerate([PLATFORM, PLATFORM.encode("utf-16"),
+                                           changed(PLATFORM, "slow.txt", "sl&#111;w.txt")]):
+            done = self.orrery("batch", self.write("s.yaml", self.scenario(platform)), "--seeds", "1..2", "--jobs", "1",
+                               "--measure", "mean latency", "--out", f"r{number}")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            tables.add((self.folder / f"r{number}/runs.csv").read_text())
+        self.assertEqual(len(tables), 1)
 
     def test_no_node_runs_on_a_host_of_speed_0(self):
         scenario = changed(self.scenario(IDLE), "kind: service", "kind: service\n    on: store")

@@ -10,6 +10,7 @@
 #include "commands/dispatch/named_output.h"
 #include "input/input_files.h"
 #include "input/platform_profiles.h"
+#include "input/platform_text.h"
 #include "kit/program_binding.h"
 #include "output/interrupt.h"
 #include "output/junit.h"
@@ -60,7 +61,8 @@ void protect_input(const std::filesystem::path& path) {
 void protect_named_input(NamedInput& input) {
   protect_input(input.path);
   if (input.kind != InputKind::platform) return;
-  const std::string xml = read_file_start(input.path, std::numeric_limits<std::size_t>::max()).value_or("");
+  const std::string xml =
+      prepare_platform_text(read_file_start(input.path, std::numeric_limits<std::size_t>::max()).value_or("")).xml;
   for (const std::string_view name : profile_names(xml)) protect_input(find_profile(input.path, std::string(name)));
 }
 

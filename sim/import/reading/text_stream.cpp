@@ -1,16 +1,11 @@
 #include "import/reading/text_stream.h"
 
-#define ZLIB_CONST
-#include <zlib.h>
-
 #include <cerrno>
 #include <cstring>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "input/gzip.h"
 #include "text/text_encoding.h"
 
 namespace orrery::tracing {
@@ -29,16 +24,11 @@ TextStream::TextStream(const TraceFile& file, std::function<void()> on_block)
     file_ = std::fopen(file.name.c_str(), "rb");
     if (file_ == nullptr) fail(system_failure());
   }
-  if (load_stored() && is_gzip(stored_)) {
-    gzip_ = std::make_unique<z_stream>();
-    const int status = inflateInit2(gzip_.get(), 16 + MAX_WBITS);
-    ORRERY_CHECK(status == Z_OK, "zlib starts");
-  }
+  if (load_stored() && is_gzip(stored_)) gzip_.emplace();
   load_block();
 }
 
 TextStream::~TextStream() {
-  if (gzip_) inflateEnd(gzip_.get());
   if (file_ != nullptr) std::fclose(file_);
 }
 
@@ -83,10 +73,13 @@ bool TextStream::refill() {
 
 void TextStream::load_block() {
   block_.clear();
-  if (gzip_)
-    inflate_block();
-  else if (load_stored())
+  if (gzip_) {
+    GzipDecoder& gzip = *gzip_;
+    while (block_.size() < kBlockSize && failure_.empty() && load_stored())
+      if (!gzip.unpack(stored_, block_, kBlockSize)) fail("this gzip file is damaged");
+  } else if (load_stored()) {
     block_ = std::exchange(stored_, {});
+  }
   if (block_offset_ == 0 && (block_.starts_with("\xFF\xFE") || block_.starts_with("\xFE\xFF"))) {
     utf16_mark_ = block_.substr(0, 2);
     block_.erase(0, 2);
@@ -109,26 +102,6 @@ bool TextStream::load_stored() {
   }
   stored_read_ += static_cast<std::int64_t>(stored_.size());
   return !stored_.empty();
-}
-
-void TextStream::inflate_block() {
-  block_.resize(kBlockSize);
-  gzip_->next_out = reinterpret_cast<Bytef*>(block_.data());
-  gzip_->avail_out = kBlockSize;
-  while (gzip_->avail_out > 0 && failure_.empty() && load_stored()) {
-    if (!is_inside_member_ && stored_.front() == '\0') {
-      stored_.remove_prefix(1);  // padding, which gzip also ignores
-      continue;
-    }
-    gzip_->next_in = reinterpret_cast<const Bytef*>(stored_.data());
-    gzip_->avail_in = static_cast<uInt>(stored_.size());
-    int status = inflate(gzip_.get(), Z_NO_FLUSH);
-    stored_.remove_prefix(stored_.size() - gzip_->avail_in);
-    is_inside_member_ = status != Z_STREAM_END;
-    if (status == Z_STREAM_END) status = inflateReset(gzip_.get());
-    if (status != Z_OK) fail("this gzip file is damaged");
-  }
-  block_.resize(kBlockSize - gzip_->avail_out);
 }
 
 void TextStream::convert_utf16() {

@@ -5,13 +5,12 @@
 #include <cstdint>
 #include <cstdio>
 #include <functional>
-#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "import/reading/read_traces.h"
-
-struct z_stream_s;
+#include "input/gzip.h"
 
 namespace orrery::tracing {
 
@@ -41,7 +40,7 @@ class TextStream {
   // Ends the text. The first reason stays.
   void fail(std::string reason);
   const std::string& failure() const { return failure_; }
-  bool is_cut_gzip() const { return has_ended_ && is_inside_member_; }
+  bool is_cut_gzip() const { return has_ended_ && gzip_ && gzip_->is_inside_member(); }
   std::int64_t stored_bytes_read() const { return stored_read_ - static_cast<std::int64_t>(stored_.size()); }
   std::int64_t text_bytes_read() const { return block_offset_ + (next_ - block_.data()); }
   // "LINE:COLUMN" of the last byte that was read.
@@ -55,7 +54,6 @@ class TextStream {
   bool refill();
   void load_block();
   bool load_stored();
-  void inflate_block();
   void convert_utf16();
   Line line_after(std::string_view start_of_block) const;
 
@@ -65,8 +63,7 @@ class TextStream {
   std::string file_buffer_;
   std::string_view stored_;  // read from the file, but not yet decoded
   std::int64_t stored_read_ = 0;
-  std::unique_ptr<z_stream_s> gzip_;
-  bool is_inside_member_ = false;
+  std::optional<GzipDecoder> gzip_;
   std::string utf16_mark_, utf16_rest_;
   std::string block_;
   const char *next_ = nullptr, *end_ = nullptr;
