@@ -3,7 +3,7 @@ orrery_library(input warm
   PRIVATE_LINKS libcsv libpugixml ZLIB::ZLIB)
 
 set(version ${CMAKE_CURRENT_BINARY_DIR}/version.cpp)
-add_custom_target(orrery_version BYPRODUCTS ${version} VERBATIM
+add_custom_target(orrery_version BYPRODUCTS ${version} VERBATIM COMMENT "Reading the version"
   COMMAND ${CMAKE_COMMAND} -DSOURCE_DIR=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DOUTPUT=${version}
           -P ${CMAKE_CURRENT_SOURCE_DIR}/version.cmake)
 target_sources(orrery_input PRIVATE ${version})
