@@ -187,7 +187,7 @@ composed/online-boutique: Can slow ads take the checkout down?
 composed/social-network: ["What happens when the cache starts empty?", cold cache miss flush dogpile]
 composed/order-saga: What if the undo arrives before the step that it undoes?
 
-experiments/m-m-1: ["Why does latency soar as a server nears full load?", CPU utilisation capacity planning headroom]
+experiments/m-m-1: ["Why does latency soar as a server nears full load?", CPU utilization capacity planning headroom]
 experiments/m-m-c: ["How long do requests wait for a pool of workers?", threads pool size]
 experiments/supermarket: How much does a second choice shorten the queues?
 experiments/fan-out: Why do rare delays slow down most requests?

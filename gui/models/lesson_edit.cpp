@@ -76,11 +76,11 @@ EditedText withLessonStep(const std::string& text, const std::string& title, con
                           const MomentStep& step) {
   std::string before = text;
   if (text.find_first_not_of(" \t\r\n") == std::string::npos)
-    before = fmt::format("lesson: 1\ntitle: {}\nsteps:\n", scalar_yaml(title));
+    before = fmt::format("lesson: 2\ntitle: {}\nsteps:\n", scalar_yaml(title));
   const std::optional<YamlNode> root = parse_map(before);
   if (!root) return tl::unexpected(std::string("it is not a valid lesson file: fix its YAML first"));
   if (root->find("lesson") == nullptr)
-    return tl::unexpected(std::string("it is not a lesson file: it has no `lesson: 1`"));
+    return tl::unexpected(std::string("it is not a lesson file: it has no `lesson: 2`"));
   if (EditedText after = with_yaml_item(before, "steps", stepNode(head, step), ItemStyle::line_per_key)) return after;
   return tl::unexpected(
       std::string("a step cannot be appended without changing the rest: write `steps` as a list, one `- ` a step"));

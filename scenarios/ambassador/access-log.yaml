@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Access log: the proxy's records reveal a faulty replica"
 patterns: [ambassador]
 terms: [access log, sidecar, health check, grey failure]

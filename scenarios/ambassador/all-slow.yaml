@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Per-try timeout: retries overload backends that are all slow"
 patterns: [ambassador, timeout, retry]
 terms: [per-try timeout]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sidecar failure: a proxy crash disconnects one application"
 patterns: [ambassador]
 terms: [sidecar, single point of failure, blast radius]

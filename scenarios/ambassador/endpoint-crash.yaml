@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Health checks: the proxy stops routing to a crashed backend"
 patterns: [ambassador, health-check]
 terms: [health check, endpoint]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Ring hash and Maglev: a rebuilt ring also moves keys between the remaining endpoints"
 patterns: [ambassador, load-balancing]
 terms: [ring hash, Maglev, session affinity]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Certificate expiry: the outage starts with the next handshake"
 patterns: [ambassador]
 terms: [certificate expiry, mutual TLS, handshake, connection pool, sidecar]

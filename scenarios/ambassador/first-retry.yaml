@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sidecar retry: the application does not notice a slow backend"
 patterns: [ambassador, timeout, retry]
 terms: [sidecar, per-try timeout, retry]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Hedged requests: a backup request cuts tail latency"
 patterns: [ambassador, hedging]
 terms: [hedged request, tail latency, straggler]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Hedged requests: when all backends are slow, waiting works and hedging overloads them"
 patterns: [ambassador, hedging, overload]
 terms: [hedged request]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Zone-aware routing: one zone is overloaded while the other is idle"
 patterns: [ambassador]
 terms: [zone-aware routing]

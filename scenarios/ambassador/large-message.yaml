@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Head-of-line blocking: small requests wait behind a large upload"
 patterns: [ambassador]
 terms: [head-of-line blocking, link saturation]
@@ -11,8 +11,8 @@ story: >
   stay fast.
 result: >
   On a shared connection, the small requests' p99 latency was {shared: p99 latency of app}, against
-  {separate: p99 latency of app} on a separate one. The link was {shared: link_utilisation of office -> cloud} and
-  {separate: link_utilisation of office -> cloud} utilised.
+  {separate: p99 latency of app} on a separate one. The link was {shared: link_utilization of office -> cloud} and
+  {separate: link_utilization of office -> cloud} utilised.
 run_for: 12s
 network:
   zones: { office: {}, cloud: {} }
@@ -54,7 +54,7 @@ knobs:
 expect:
   - { invariants: all }
   - { metric: success_rate, is: 100% }
-  - { metric: link_utilisation, of: office -> cloud, at_least: 19%, at_most: 28% }
+  - { metric: link_utilization, of: office -> cloud, at_least: 19%, at_most: 28% }
   - { metric: latency, stat: p99, of: app, variant: shared, at_least: 600ms }
   - { metric: latency, stat: p99, of: app, variant: separate, at_most: 20ms }
   - { metric: link_queueing_delay, stat: p99, of: office -> cloud, variant: shared, at_least: 600ms }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Mutual TLS: a connection pool hides the cost of the handshake"
 patterns: [ambassador]
 terms: [mutual TLS, handshake, connection pool, idle timeout, sidecar]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Dynamic configuration: enabling retries without a restart"
 patterns: [ambassador, configuration]
 terms: [dynamic configuration, service mesh, control plane]

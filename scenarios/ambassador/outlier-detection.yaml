@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Outlier detection: the proxy ejects a replica that fails requests"
 patterns: [ambassador, circuit-breaker]
 terms: [outlier detection, sidecar]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Panic threshold: the proxy ignores health checks when most fail"
 patterns: [ambassador, health-check]
 terms: [panic threshold, health check]

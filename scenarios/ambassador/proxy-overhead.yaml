@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sidecar overhead: the latency that a proxy adds"
 patterns: [ambassador]
 terms: [sidecar, proxy overhead]

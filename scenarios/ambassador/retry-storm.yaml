@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Retry storm: a retry budget lets the backend recover"
 patterns: [ambassador, retry, overload]
 terms: [retry storm, retry budget]

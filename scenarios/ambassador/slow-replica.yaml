@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Per-try timeout: a sidecar retries around a slow replica"
 patterns: [ambassador, timeout, retry]
 terms: [per-try timeout, sidecar, route timeout, grey failure]

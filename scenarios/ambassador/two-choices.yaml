@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Power of two choices: load balancing that avoids busy backends"
 patterns: [ambassador, load-balancing]
 terms: [power of two choices, load balancing, round robin, least request]

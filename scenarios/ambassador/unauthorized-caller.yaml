@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Authorization policy: every caller gets in, unless a sidecar rejects it"
 patterns: [ambassador]
 terms: [authorization policy, mutual TLS, sidecar]

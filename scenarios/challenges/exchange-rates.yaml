@@ -1,4 +1,4 @@
-orrery-challenge: 1
+orrery-challenge: 2
 title: Exchange rates
 minutes: 12
 brief: |

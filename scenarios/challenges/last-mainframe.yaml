@@ -1,4 +1,4 @@
-orrery-challenge: 1
+orrery-challenge: 2
 title: The last mainframe
 minutes: 180
 brief: |

@@ -1,4 +1,4 @@
-orrery-challenge: 1
+orrery-challenge: 2
 title: The checkout that nobody can change
 minutes: 15
 brief: |

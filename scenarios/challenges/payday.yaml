@@ -1,4 +1,4 @@
-orrery-challenge: 1
+orrery-challenge: 2
 title: Payday
 minutes: 90
 brief: |

@@ -1,4 +1,4 @@
-orrery-challenge: 1
+orrery-challenge: 2
 title: Sold out
 minutes: 15
 brief: |

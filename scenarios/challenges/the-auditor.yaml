@@ -1,4 +1,4 @@
-orrery-challenge: 1
+orrery-challenge: 2
 title: The auditor calls
 minutes: 25
 brief: |

@@ -1,4 +1,4 @@
-orrery-challenge: 1
+orrery-challenge: 2
 title: Window shoppers
 minutes: 20
 brief: |

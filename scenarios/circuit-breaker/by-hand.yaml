@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Manual override: an automatic breaker still sends probes, one forced open sends nothing"
 patterns: [circuit-breaker, operation]
 terms: [manual override, circuit breaker, metrics-only]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Per-endpoint circuit breaker: isolating one failing replica"
 patterns: [circuit-breaker]
 terms: [per-endpoint circuit breaker, failure rate threshold, partial failure]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Circuit breaker: closed, open, half-open and closed again"
 patterns: [circuit-breaker]
 terms: [circuit breaker, closed, open, half-open, sliding window, probe call, failure rate threshold]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Flapping backend: calls succeed between outages, unless an open breaker rejects them"
 patterns: [circuit-breaker]
 terms: [flapping, circuit breaker, open duration]

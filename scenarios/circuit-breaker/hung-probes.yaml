@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Half-open timeout: lost probes leave a circuit breaker stuck"
 patterns: [circuit-breaker]
 terms: [half-open timeout, half-open, probe call, circuit breaker]

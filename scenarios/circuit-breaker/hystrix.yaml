@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Hystrix: a bulkhead and a fallback keep a page online"
 patterns: [circuit-breaker]
 terms: [Hystrix, bulkhead, fallback, circuit breaker, thread pool]

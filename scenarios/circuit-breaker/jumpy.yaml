@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "False trips: a small sliding window opens the breaker by chance"
 patterns: [circuit-breaker]
 terms: [false trip, sliding window, error rate]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Late responses: old calls reopen a half-open circuit breaker"
 patterns: [circuit-breaker]
 terms: [late response, half-open, timeout, circuit breaker]

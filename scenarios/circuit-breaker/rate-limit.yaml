@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Rate limiting: a token bucket contains a noisy neighbour"
 patterns: [circuit-breaker, overload]
 terms: [rate limiting, token bucket, noisy neighbour]

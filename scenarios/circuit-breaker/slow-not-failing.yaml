@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Slow-call rate: a circuit breaker opens on latency, without errors"
 patterns: [circuit-breaker]
 terms: [slow-call rate, fallback, graceful degradation, circuit breaker]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Retry amplification: three layers turn one request into 64"
 patterns: [retry]
 terms: [retry amplification]

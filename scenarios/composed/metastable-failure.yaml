@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Metastable failure: retries sustain an overload after the outage"
 patterns: [retry, overload]
 terms: [metastable failure, goodput]

@@ -1,6 +1,6 @@
 # The calls follow the frontend and checkout services of GoogleCloudPlatform/microservices-demo. Service times and worker
 # counts are assumptions, not measurements.
-orrery: 1
+orrery: 2
 title: "Online Boutique: without a bulkhead, slow ads take the checkout down"
 patterns: [bulkhead]
 terms: [bulkhead]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Order saga: a compensation overtakes the step that it should undo"
 patterns: [saga]
 terms: [saga, transactional outbox]

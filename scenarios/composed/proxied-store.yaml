@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Failover behind a proxy: retries hide a leader crash"
 patterns: [ambassador, circuit-breaker, leader-election]
 terms: [failover, client session]

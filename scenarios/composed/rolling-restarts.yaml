@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Rolling restart: a silent crash costs more requests than a kill or a graceful shutdown"
 patterns: [ambassador, retry]
 terms: [rolling restart, graceful shutdown, connection reset]

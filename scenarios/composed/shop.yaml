@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Microservices: one order in a shop crosses all eight patterns"
 patterns: [ambassador, circuit-breaker, strangler-fig, sharding, leader-election, event-sourcing, publish-subscribe, cqrs]
 terms: [microservice, circuit breaker, shard, event sourcing, read model]
@@ -8,7 +8,7 @@ story: >
   through a router to the order's shard. Each shard uses event sourcing, and Raft with an elected leader. A relay
   publishes the events to a Kafka topic (news), and a read model (page) shows them to the customers (viewer).
 result: >
-  {success_rate of browser} of the orders were confirmed, and the read model showed {changes_shown of page}.
+  {success_rate of browser} of the orders were confirmed, and the read model showed {changes_applied of page}.
   Every confirmed order was published, and was stored and shown exactly once.
 run_for: 30s
 network: { preset: lan, stream: { retransmit_limit: 1s } }

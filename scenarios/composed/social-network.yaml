@@ -1,6 +1,6 @@
 # The calls follow compose-post and read-home-timeline in DeathStarBench's social network (Gan et al., ASPLOS 2019).
 # Service times and worker counts are assumptions, not measurements.
-orrery: 1
+orrery: 2
 title: "Social network: a restart causes a cache stampede on the database"
 patterns: [cache]
 terms: [cache stampede]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Multi-Raft: a leader crash affects only one shard"
 patterns: [sharding, leader-election]
 terms: [Multi-Raft, blast radius]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Projection lag: a write burst leaves the read model stale"
 patterns: [cqrs]
 terms: [projection lag, projection, stale read]

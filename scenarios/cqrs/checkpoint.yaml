@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Projection checkpoints: a crash loses or duplicates changes"
 patterns: [cqrs]
 terms: [checkpoint, projection, transaction]
@@ -10,9 +10,9 @@ story: >
   The totals stay correct only if it saves both in one transaction. Watch the invariant that compares
   the view with its source.
 result: >
-  The read model applied {position-first: changes_shown of page} changes when it saved the checkpoint first, and
-  {figures-first: changes_shown of page} when it saved the view first. With one atomic write it applied
-  {together: changes_shown of page}.
+  The read model applied {position-first: changes_applied of page} changes when it saved the checkpoint first, and
+  {figures-first: changes_applied of page} when it saved the view first. With one atomic write it applied
+  {together: changes_applied of page}.
 run_for: 20s
 network: { preset: lan }
 
@@ -37,6 +37,6 @@ variants:
   - { id: together, title: One atomic write, set: { system.page.projection.checkpoint: with-view } }
 
 expect:
-  - { invariants: view-is-fold, is: violated, variant: position-first }
-  - { invariants: view-is-fold, is: violated, variant: figures-first }
+  - { invariants: view-matches-source, is: violated, variant: position-first }
+  - { invariants: view-matches-source, is: violated, variant: figures-first }
   - { invariants: all, variant: together }

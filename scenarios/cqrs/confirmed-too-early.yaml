@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Change data capture: the log is deleted before the checkpoint"
 patterns: [cqrs, publish-subscribe]
 terms: [change data capture, checkpoint]
@@ -11,8 +11,8 @@ story: >
   checkpoint is safe. This bug was reported for the streaming database RisingWave.
 result: >
   When the connector confirmed its published position, the read model applied
-  {published: changes_shown of page during update..20s} changes after the restart. When it confirmed its checkpoint, the
-  model applied {saved: changes_shown of page during update..20s}.
+  {published: changes_applied of page during update..20s} changes after the restart. When it confirmed its checkpoint,
+  the model applied {saved: changes_applied of page during update..20s}.
 run_for: 20s
 network: { preset: lan }
 
@@ -31,8 +31,8 @@ faults:
   - { id: update, at: 9s, crash: capture-1, for: 500ms }
 
 expect:
-  - { invariants: confirmed-is-kept, is: violated, variant: published }
+  - { invariants: confirmed-is-checkpointed, is: violated, variant: published }
   - { invariants: all-relayed, is: violated, variant: published }
   - { invariants: all, variant: saved }
-  - { metric: vain_reads, of: capture, at_least: 5, variant: published }
-  - { metric: vain_reads, of: capture, is: 0, variant: saved }
+  - { metric: truncated_log_reads, of: capture, at_least: 5, variant: published }
+  - { metric: truncated_log_reads, of: capture, is: 0, variant: saved }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Read replica: a crash and catch-up do not affect writes"
 patterns: [cqrs]
 terms: [read replica, catch-up, checkpoint]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Failover: a short partition moves the primary to another region"
 patterns: [cqrs]
 terms: [failover, standby]
@@ -43,7 +43,7 @@ knobs:
   - { path: system.db.failover.after, label: Failure detection, values: [3s, 6s, 12s] }
 
 expect:
-  - { invariants: nothing-lost, is: violated, variant: anywhere }
+  - { invariants: no-lost-writes, is: violated, variant: anywhere }
   - { invariants: all, variant: excluded }
   - { metric: data_lost, of: db, at_least: 70, variant: anywhere }
   - { metric: data_lost, of: db, is: 0, variant: excluded }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Read-your-writes: a user saves a change and reads the old value"
 patterns: [cqrs]
 terms: [CQRS, read-your-writes, write model, read model, eventual consistency]

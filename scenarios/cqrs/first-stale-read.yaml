@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Stale read: a query arrives before the read model is updated"
 patterns: [cqrs]
 terms: [CQRS, stale read, write model, read model, eventual consistency]

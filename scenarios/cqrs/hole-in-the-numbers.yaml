@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sequence gaps: a projection skips slow transactions"
 patterns: [cqrs]
 terms: [sequence gap, projection, transaction]
@@ -9,8 +9,8 @@ story: >
   applies change 7 and reports no error. If it waits at each gap until the missing transaction ends, it loses nothing.
   Compare the number of changes applied.
 result: >
-  The read model applied {skips: changes_shown of page} changes when it skipped gaps and
-  {waits: changes_shown of page} when it waited for them.
+  The read model applied {skips: changes_applied of page} changes when it skipped gaps and
+  {waits: changes_applied of page} when it waited for them.
 run_for: 10s
 network: { preset: lan }
 
@@ -39,7 +39,7 @@ knobs:
   - { path: system.stock.service_time, label: Transaction duration, values: [1ms, exponential mean=1ms, exponential mean=10ms] }
 
 expect:
-  - { invariants: view-is-fold, is: violated, variant: skips }
-  - { invariants: all-shown, is: violated, variant: skips }
+  - { invariants: view-matches-source, is: violated, variant: skips }
+  - { invariants: all-projected, is: violated, variant: skips }
   - { invariants: all, variant: waits }
-  - { metric: changes_shown, of: page, variant: skips, at_most: 0.95 times waits }
+  - { metric: changes_applied, of: page, variant: skips, at_most: 0.95 times waits }

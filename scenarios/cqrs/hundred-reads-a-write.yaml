@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "CQRS: scaling reads independently of writes"
 patterns: [cqrs]
 terms: [CQRS, read scaling, write model, read model]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Replication slot: the log grows while the connector is down"
 patterns: [cqrs, publish-subscribe]
 terms: [replication slot, change data capture]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Replication slot: change data capture stops after a failover"
 patterns: [cqrs, publish-subscribe]
 terms: [replication slot, change data capture, standby]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Read-your-writes: a customer cannot see their own order"
 patterns: [cqrs]
 terms: [read-your-writes, CQRS, eventual consistency, monotonic reads, session token, read model, write model]
@@ -55,9 +55,9 @@ knobs:
 expect:
   - { invariants: all }
   - { metric: own_writes_missed, of: customer, at_least: 2%, variant: first-that-comes }
-  - { metric: reads_gone_back, of: customer, at_least: 0.1%, variant: first-that-comes }
+  - { metric: non_monotonic_reads, of: customer, at_least: 0.1%, variant: first-that-comes }
   - { metric: own_writes_missed, of: customer, at_least: 2%, variant: same-copy }
-  - { metric: reads_gone_back, of: customer, is: 0%, variant: same-copy }
+  - { metric: non_monotonic_reads, of: customer, is: 0%, variant: same-copy }
   - { metric: own_writes_missed, of: customer, is: 0%, variant: wait }
   - { metric: own_writes_missed, of: customer, is: 0%, variant: another }
   - { metric: own_writes_missed, of: customer, is: 0%, variant: primary }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Gap timeout: measured from an old timestamp, it skips changes that commit late"
 patterns: [cqrs]
 terms: [gap timeout, sequence gap]
@@ -10,8 +10,8 @@ story: >
   appears, so change 7 is lost, a bug reported for the Java framework Axon. Measured from when the read model first
   sees the gap, the timeout is long enough.
 result: >
-  The read model applied {writer: changes_shown of page} changes when it dated gaps by event timestamps, and
-  {reader: changes_shown of page} by its own clock.
+  The read model applied {writer: changes_applied of page} changes when it dated gaps by event timestamps, and
+  {reader: changes_applied of page} by its own clock.
 run_for: 20s
 network: { preset: lan }
 
@@ -28,6 +28,6 @@ knobs:
   - { path: system.stock.service_time, label: Transaction duration, values: [uniform 10ms..30ms, uniform 500ms..700ms, uniform 1100ms..1300ms] }
 
 expect:
-  - { invariants: all-shown, is: violated, variant: writer }
+  - { invariants: all-projected, is: violated, variant: writer }
   - { invariants: all, variant: reader }
-  - { metric: changes_shown, of: page, variant: writer, at_most: 0.9 times reader }
+  - { metric: changes_applied, of: page, variant: writer, at_most: 0.9 times reader }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Poison event: a projection must stop or skip it"
 patterns: [cqrs]
 terms: [poison event, projection, stale read]
@@ -25,6 +25,6 @@ variants:
   - { id: skips, title: Skip the event, set: { system.page.projection.on_poison: skip } }
 
 expect:
-  - { invariants: all-shown, is: violated }
+  - { invariants: all-projected, is: violated }
   - { metric: stale_reads, of: visitor, at_least: 80%, variant: stops }
   - { metric: stale_reads, of: visitor, at_most: 5%, variant: skips }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Failover: asynchronous replication loses the last commits"
 patterns: [cqrs]
 terms: [asynchronous replication, synchronous replication, standby]
@@ -36,7 +36,7 @@ knobs:
   - { path: system.orders.failover.after, label: Failure detection, values: [1s, 2s, 3s] }
 
 expect:
-  - { invariants: nothing-lost, is: violated, variant: asynchronous }
+  - { invariants: no-lost-writes, is: violated, variant: asynchronous }
   - { invariants: all, variant: synchronous }
   - { metric: standby_promotions, of: orders, is: 1 }
   - { metric: commits_lost, of: orders, at_least: 45, variant: asynchronous }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Projection rebuild: replacing a view without downtime"
 patterns: [cqrs]
 terms: [projection rebuild, read model]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "CQRS with event sourcing: a stale account balance"
 patterns: [cqrs, event-sourcing]
 terms: [CQRS, materialized view, session token]

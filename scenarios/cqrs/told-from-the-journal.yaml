@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Change data capture: a restarted connector sends duplicates"
 patterns: [cqrs, event-sourcing, publish-subscribe]
 terms: [change data capture, idempotent projection, checkpoint]
@@ -11,7 +11,7 @@ story: >
   number and ignores duplicates, it counts each deposit once. This is called an idempotent projection.
 result: >
   The connector published {adds: changes_relayed of messenger} messages for {adds: events_stored of journal} events.
-  The idempotent projection applied {knows: changes_shown of page}.
+  The idempotent projection applied {knows: changes_applied of page}.
 run_for: 30s
 network: { preset: lan }
 
@@ -31,7 +31,7 @@ variants:
   - { id: knows, title: Deduplicate by version, set: { system.page.projection.repeated: ignored } }
 
 expect:
-  - { invariants: view-is-fold, is: violated, variant: adds }
+  - { invariants: view-matches-source, is: violated, variant: adds }
   - { invariants: entity-order, is: violated, variant: adds }
   - { invariants: all, variant: knows }
   - { metric: success_rate, of: customer, at_least: 99.9% }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Outbox relays: two pollers duplicate or reorder messages"
 patterns: [cqrs, publish-subscribe]
 terms: [outbox relay, polling publisher]
@@ -32,9 +32,9 @@ knobs:
   - { path: system.messenger.count, label: Relays, range: 1..5 }
 
 expect:
-  - { invariants: view-is-fold, is: violated, variant: everything }
+  - { invariants: view-matches-source, is: violated, variant: everything }
   - { invariants: entity-order, is: violated, variant: everything }
-  - { invariants: view-is-fold, is: violated, variant: lines }
+  - { invariants: view-matches-source, is: violated, variant: lines }
   - { invariants: entity-order, is: violated, variant: lines }
   - { invariants: all, variant: orders }
   - { metric: changes_relayed, of: messenger, variant: everything, at_least: 1.8 times orders }

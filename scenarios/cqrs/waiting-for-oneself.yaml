@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Deadlock: a process manager waits for its own event"
 patterns: [cqrs, event-sourcing]
 terms: [deadlock, process manager]

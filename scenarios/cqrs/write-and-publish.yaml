@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Transactional outbox: a crash between commit and publish"
 patterns: [cqrs]
 terms: [transactional outbox, dual write]
@@ -10,8 +10,8 @@ story: >
   reach the read model. With an outbox, the message is stored in the same transaction as the change and published
   after the restart.
 result: >
-  The read model applied {told-once: changes_shown of page} changes without an outbox and
-  {outbox: changes_shown of page} with one.
+  The read model applied {told-once: changes_applied of page} changes without an outbox and
+  {outbox: changes_applied of page} with one.
 run_for: 20s
 network: { preset: lan }
 
@@ -35,6 +35,6 @@ variants:
   - { id: outbox, title: Transactional outbox, set: { system.orders.feed.outbox: true } }
 
 expect:
-  - { invariants: view-is-fold, is: violated, variant: told-once }
+  - { invariants: view-matches-source, is: violated, variant: told-once }
   - { invariants: all, variant: outbox }
   - { metric: success_rate, of: customer, at_least: 99% }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Autoscaling: more instances overwhelm the database"
 patterns: [overload]
 terms: [autoscaling, bottleneck]

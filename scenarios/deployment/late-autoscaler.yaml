@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Autoscaling: new instances arrive after the harm"
 patterns: [overload]
 terms: [autoscaling, headroom]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Liveness probes: restarts turn a short overload into a lasting outage"
 patterns: [overload]
 terms: [liveness probe]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Out of memory: retries kill a service again after each restart"
 patterns: [retry, overload]
 terms: [out of memory]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Rolling update: instances stop before their callers know it, and requests fail"
 terms: [rolling update, preStop, readiness probe]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "CPU throttling: a limit slows requests although the mean use is low"
 patterns: [overload]
 terms: [CPU throttling, CPU limit]
@@ -10,7 +10,7 @@ story: >
   requests wait for several periods. A limit of two cores lets the same work finish without a stop.
 result: >
   The tight CPU limit raises the p99 latency from {generous: p99 latency of user} to {tight: p99 latency of user}.
-  Yet the service uses only {tight: cpu_utilisation of api} of that limit on average.
+  Yet the service uses only {tight: cpu_utilization of api} of that limit on average.
 run_for: 40s
 network: { preset: lan }
 

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sequence gaps: permanent gaps make a checkpoint grow forever"
 patterns: [event-sourcing, cqrs]
 terms: [sequence gap, gap timeout]
@@ -10,8 +10,8 @@ story: >
   on every fetch and lists them in its checkpoint, the record of its progress. The list grows by two gaps per event. A
   gap timeout, which forgets old gaps, keeps the list bounded.
 result: >
-  The read model tracked up to {for-ever: holes_remembered of balances} gaps without a timeout and
-  {a-second: holes_remembered of balances} with one.
+  The read model tracked up to {for-ever: gaps_tracked of balances} gaps without a timeout and
+  {a-second: gaps_tracked of balances} with one.
 run_for: 30s
 network: { preset: lan }
 
@@ -30,5 +30,5 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { metric: holes_remembered, of: balances, at_least: 2000, variant: for-ever }
-  - { metric: holes_remembered, of: balances, at_most: 300, variant: a-second }
+  - { metric: gaps_tracked, of: balances, at_least: 2000, variant: for-ever }
+  - { metric: gaps_tracked, of: balances, at_most: 300, variant: a-second }

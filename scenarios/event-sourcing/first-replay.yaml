@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Event replay: a crashed service rebuilds a balance from its events"
 patterns: [event-sourcing]
 terms: [event sourcing, event replay, event store, command handler]

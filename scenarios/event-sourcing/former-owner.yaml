@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Zombie writer: a paused handler appends after failover"
 patterns: [event-sourcing]
 terms: [zombie writer, expected version, event id]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Dead-lettering: a late response sets a poison event aside twice"
 patterns: [event-sourcing]
 terms: [parked event, poison event]

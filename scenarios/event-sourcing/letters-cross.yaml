@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Persistent subscription: competing handlers reorder events"
 patterns: [event-sourcing]
 terms: [persistent subscription, stream truncation]

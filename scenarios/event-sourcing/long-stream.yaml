@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Snapshots: bounding the load time of a long event stream"
 patterns: [event-sourcing]
 terms: [snapshot, event stream, rehydration, aggregate]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Idempotent commands: a retry after a lost response"
 patterns: [event-sourcing]
 terms: [idempotent command, event id, command handler]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Snapshot invalidation: an upgrade forces full replays"
 patterns: [event-sourcing]
 terms: [snapshot invalidation, snapshot]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Upcasting: reading old events after a schema change"
 patterns: [event-sourcing]
 terms: [upcasting, schema evolution]

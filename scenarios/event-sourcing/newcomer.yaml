@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Event replay: a new subscriber sends letters for old events"
 patterns: [event-sourcing]
 terms: [event replay, side effect, event handler]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Poison event: parking it keeps the subscription moving"
 patterns: [event-sourcing]
 terms: [poison event, parked event]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Checkpoint interval: low traffic never triggers a checkpoint"
 patterns: [event-sourcing]
 terms: [checkpoint interval, checkpoint]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Saga: compensating a failed transfer"
 patterns: [event-sourcing]
 terms: [saga, compensating transaction, process manager]
@@ -12,7 +12,7 @@ story: >
   that debit after a crash.
 result: >
   The complete saga sent {back: compensations of clerk} refund commands and lost no money. The amount left in transit
-  was {left: money_under_way of ledger} without compensation and {ticked: money_under_way of ledger} with early
+  was {left: money_in_transit of ledger} without compensation and {ticked: money_in_transit of ledger} with early
   acknowledgement.
 run_for: 60s
 network: { preset: lan }
@@ -41,8 +41,8 @@ faults:
 
 expect:
   - { invariants: all }
-  - { metric: money_under_way, of: ledger, is: 0, variant: back }
-  - { metric: money_under_way, of: ledger, at_least: 20, variant: left }
-  - { metric: money_under_way, of: ledger, at_least: 10, variant: ticked }
+  - { metric: money_in_transit, of: ledger, is: 0, variant: back }
+  - { metric: money_in_transit, of: ledger, at_least: 20, variant: left }
+  - { metric: money_in_transit, of: ledger, at_least: 10, variant: ticked }
   - { metric: compensations, of: clerk, at_least: 2, variant: back }
   - { metric: data_lost, of: clerk, at_least: 1, variant: ticked }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Stream truncation: an aggregate cannot load without a snapshot"
 patterns: [event-sourcing]
 terms: [stream truncation, snapshot, aggregate]

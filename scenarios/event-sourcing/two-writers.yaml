@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Optimistic concurrency: two writers on one aggregate"
 patterns: [event-sourcing]
 terms: [optimistic concurrency, aggregate, expected version, command handler, event store]
@@ -31,7 +31,7 @@ knobs:
   - { path: system.shopper.arrivals, label: Withdrawal rate, values: [poisson rate=5/s, poisson rate=25/s, poisson rate=100/s] }
 
 expect:
-  - { invariants: sound-entities, is: violated, variant: blind }
+  - { invariants: valid-aggregates, is: violated, variant: blind }
   - { invariants: all, variant: refused }
   - { invariants: all, variant: again }
   - { metric: append_conflicts, of: ledger, at_least: 20, variant: again }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Audit log: time travel finds the event that caused an overdraft"
 patterns: [event-sourcing]
 terms: [audit log, time travel, event sourcing, event replay]
@@ -30,6 +30,6 @@ variants:
   - { id: careful, title: Fees with a version check, set: {} }
 
 expect:
-  - { invariants: sound-entities, is: violated, variant: careless }
+  - { invariants: valid-aggregates, is: violated, variant: careless }
   - { invariants: all, variant: careful }
 

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Probabilistically bounded staleness: reads from a partial quorum"
 patterns: [cqrs, sharding]
 terms: [probabilistically bounded staleness, quorum]

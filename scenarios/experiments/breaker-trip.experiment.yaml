@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Circuit breaker: the 50th failure in 100 calls opens it"
 story: >
   A circuit breaker with resilience4j's defaults records 100 successful calls. The backend then fails every call until

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Failure rate threshold: the fiftieth failure opens the breaker"
 patterns: [circuit-breaker]
 terms: [failure rate threshold, sliding window, circuit breaker]

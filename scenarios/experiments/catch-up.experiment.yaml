@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Projection catch-up: a read model clears its backlog"
 story: >
   A CQRS read model restarts with a backlog of 800 changes. It applies 100 changes per second while 80 new ones

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Catch-up time: a read model drains its backlog after an outage"
 patterns: [cqrs, queueing]
 terms: [catch-up time, read model]

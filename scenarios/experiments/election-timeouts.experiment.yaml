@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Raft election timeout: the range determines the failover time"
 story: >
   The leader of five Raft servers crashes. Each follower picks a random election timeout from a range. With a narrow

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Tail latency amplification: fan-out makes rare delays common"
 patterns: [tail-latency]
 terms: [tail latency amplification, tail latency]

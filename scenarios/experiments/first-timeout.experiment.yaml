@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Raft election timeout: the first expires sooner with more servers"
 story: >
   Raft servers start together and pick election timeouts between 100 ms and 200 ms. Messages and disk writes take

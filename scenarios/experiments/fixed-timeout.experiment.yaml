@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Raft election timeout: without randomisation no leader emerges"
 story: >
   The leader of five Raft servers crashes, and all followers have the same election timeout. They become candidates

@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Half-open circuit breaker: failed probe calls reopen it"
 story: >
   A half-open circuit breaker sends ten probe calls and reopens if at least five fail. The backend fails 30% of calls,

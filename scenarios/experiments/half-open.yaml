@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Half-open state: how often ten probes reopen a breaker by chance"
 patterns: [circuit-breaker]
 terms: [half-open, probe call, circuit breaker]

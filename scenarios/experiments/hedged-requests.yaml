@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Hedged requests: a duplicate after 10 ms cuts tail latency"
 patterns: [hedging, tail-latency]
 terms: [hedged request, tail latency]

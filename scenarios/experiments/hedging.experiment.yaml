@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Hedged requests: a few extra calls cut tail latency"
 story: >
   Each request waits for 100 parallel calls, and one call in 500 is very slow. At level hedged, the caller repeats any

@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Backoff with jitter: random delays reduce contention"
 story: >
   Fifty clients update one row with optimistic locking and retry after each conflict. Exponential backoff alone keeps

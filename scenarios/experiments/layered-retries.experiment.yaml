@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Retry amplification: retries at three layers multiply"
 story: >
   A request passes through three layers to a database that fails every call. The experiment compares four attempts at

@@ -1,13 +1,13 @@
-orrery: 1
-title: "M/M/1 queue: latency rises sharply with utilisation"
+orrery: 2
+title: "M/M/1 queue: latency rises sharply with utilization"
 patterns: [queueing]
-terms: [M/M/1 queue, utilisation, Poisson arrivals, service time, queueing theory]
+terms: [M/M/1 queue, utilization, Poisson arrivals, service time, queueing theory]
 story: >
   The M/M/1 queue is the basic model of a single-threaded server. Requests arrive independently at random times
   (Poisson arrivals). The time to process one (the service time) is exponentially distributed. A client (user) sends
-  0.9 requests per second to a service (server) that can process one per second. The server's utilisation, the share
+  0.9 requests per second to a service (server) that can process one per second. The server's utilization, the share
   of time it is busy, is therefore 90%. Queueing theory gives a mean latency of 1 / (processing rate - arrival rate):
-  2 s at 50% utilisation, 5 s at 80% and 10 s at 90%. Watch long queues form although the server is not overloaded.
+  2 s at 50% utilization, 5 s at 80% and 10 s at 90%. Watch long queues form although the server is not overloaded.
 result: >
   Mean latency, including queueing delay, was {mean latency of user}.
 run_for: 20000s

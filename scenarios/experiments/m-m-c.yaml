@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "M/M/c queue: four workers share one queue"
 patterns: [queueing]
 terms: [M/M/c queue, Erlang C, thread pool, queueing delay]

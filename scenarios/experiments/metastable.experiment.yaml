@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Metastable failure: retries sustain overload after an outage"
 story: >
   Clients retry once after a timeout, which doubles the load on a slow database. If the normal load exceeds half of

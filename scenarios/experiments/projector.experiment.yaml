@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Projection lag: a read model behaves as an M/M/1 queue"
 story: >
   A CQRS read model can apply 100 changes per second and receives 80. The projection lag is the time from a write

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Projection lag: a read model behaves as an M/M/1 queue"
 patterns: [cqrs, queueing]
 terms: [projection lag, M/M/1 queue, read model]

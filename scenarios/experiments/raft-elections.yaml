@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Election timeout: the Raft paper's leader crash experiment"
 patterns: [leader-election]
 terms: [election timeout, split vote]

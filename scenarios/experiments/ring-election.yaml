@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Ring election: the number of messages depends on the order of the ids"
 patterns: [leader-election]
 terms: [ring election]

@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Chang-Roberts ring election: messages in the best, average and worst case"
 story: >
   All nodes of a ring start an election at once. The levels are the order of the ids along the ring and the number of

@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Raft split votes: network latency makes them more likely"
 story: >
   Four of five Raft servers are running, and their election timeouts span 100 ms. The vote splits if three servers time

@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Partial quorums: the delay until 99.9% of reads see a write"
 story: >
   A Dynamo-style store has three replicas, and each read and write waits for only one of them. Clients pause between a

@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Partial quorums: a read immediately after a write can be stale"
 story: >
   A Dynamo-style store has three replicas, and each read and write waits for only one of them. Clients read a key as

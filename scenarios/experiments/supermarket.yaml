@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Power of two choices: picking the shorter of two queues"
 patterns: [load-balancing, queueing]
 terms: [power of two choices, supermarket model]

@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Tail latency: fan-out to 100 servers makes most requests slow"
 story: >
   Each request waits for 100 parallel calls, and each call is slow with a probability of 1%. A request is fast only if

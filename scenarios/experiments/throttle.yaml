@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Adaptive throttling: a client sheds load before sending it"
 patterns: [overload]
 terms: [adaptive throttling, overload, goodput]

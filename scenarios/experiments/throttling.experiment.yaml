@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Adaptive throttling: a client limits its load on the backend"
 story: >
   A client has 1,000 requests per second for a backend that can serve 100. With the multiplier K = 2, the client sends

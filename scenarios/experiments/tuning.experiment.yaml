@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Tuning: the fewest workers that survive a slow replica"
 story: >
   An application calls its backends through a sidecar, and one backend is forty times slower for ten seconds. The

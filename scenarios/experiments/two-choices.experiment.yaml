@@ -1,7 +1,7 @@
-experiment: 1
+experiment: 2
 title: "Power of two choices: picking the shorter queue cuts latency"
 story: >
-  A client balances requests across 500 servers at 90% utilisation. It picks either one server at random, or the less
+  A client balances requests across 500 servers at 90% utilization. It picks either one server at random, or the less
   loaded of two random servers.
 scenario: experiments/supermarket
 set: { run_for: 4000s }

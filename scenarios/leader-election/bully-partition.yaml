@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Bully algorithm: a network partition produces two leaders"
 patterns: [leader-election]
 terms: [bully algorithm, network partition, split brain, quorum]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Leader lease: reads are stale only if clocks drift beyond the bound"
 patterns: [leader-election]
 terms: [leader lease, clock drift, linearizability]

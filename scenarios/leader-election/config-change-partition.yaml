@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Configuration management: a change during a network partition"
 patterns: [leader-election]
 terms: [configuration management, watch, network partition, stale configuration]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Lease duration: a long lease survives an outage but delays failover"
 patterns: [leader-election]
 terms: [lease, renew deadline, Kubernetes, failover]

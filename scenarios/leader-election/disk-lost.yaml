@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Disk failure: a follower restarts with an empty disk"
 patterns: [leader-election]
 terms: [disk failure, durability, snapshot]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Fencing token: a store rejects the write of a paused leader"
 patterns: [leader-election]
 terms: [fencing token, lease, process pause, split brain]

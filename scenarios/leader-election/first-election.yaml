@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Leader election: three Raft servers choose a leader"
 patterns: [leader-election]
 terms: [leader election, Raft, election timeout, heartbeat, candidate, follower]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Leader election: a follower takes over from a crashed leader"
 patterns: [leader-election]
 terms: [leader election, Raft, election timeout, heartbeat, candidate, follower]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Pre-vote: a rejoining server no longer disrupts the leader"
 patterns: [leader-election]
 terms: [pre-vote, disruptive server, term]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Herd effect: one failover wakes every candidate"
 patterns: [leader-election]
 terms: [herd effect, ZooKeeper]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Chaos testing: Raft stays safe under random faults"
 patterns: [leader-election]
 terms: [chaos testing, nemesis, safety, liveness]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Linearizable reads: a paused leader must not serve stale data"
 patterns: [leader-election]
 terms: [linearizable read, process pause, read index, leader lease]

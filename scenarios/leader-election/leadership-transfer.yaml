@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Leadership transfer: a planned handover avoids the election timeout"
 patterns: [leader-election]
 terms: [leadership transfer]

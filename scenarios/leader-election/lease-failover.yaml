@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Lease failover: a standby takes over a scheduled job"
 patterns: [leader-election]
 terms: [lease, failover, scheduled job, etcd, ZooKeeper, Kubernetes]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Split brain: two leaders, but only the one with a quorum can commit"
 patterns: [leader-election]
 terms: [split brain, quorum, network partition, log truncation]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Membership change: servers join and leave one at a time, under load"
 patterns: [leader-election]
 terms: [membership change]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Network partition: a minority cannot elect a leader"
 patterns: [leader-election]
 terms: [network partition, quorum, pre-vote]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Asymmetric partition: a leader that can send but not receive blocks all requests"
 patterns: [leader-election]
 terms: [asymmetric partition, CheckQuorum]

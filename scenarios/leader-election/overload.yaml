@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Group commit: batching absorbs a load spike"
 patterns: [leader-election]
 terms: [group commit, fsync]

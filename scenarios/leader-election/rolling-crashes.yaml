@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Rolling restart: the cluster keeps its quorum during an upgrade"
 patterns: [leader-election]
 terms: [rolling restart, crash recovery]

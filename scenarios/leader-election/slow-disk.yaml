@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Quorum commit: a minority of slow disks barely delays writes"
 patterns: [leader-election]
 terms: [quorum, write-ahead log, fsync]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Log compaction: a lagging follower catches up from a snapshot"
 patterns: [leader-election]
 terms: [log compaction, snapshot]

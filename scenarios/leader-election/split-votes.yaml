@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Split vote: similar election timeouts delay the election"
 patterns: [leader-election]
 terms: [split vote, election timeout]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Election algorithms: a former leader returns to power in Bully and a ring, not in Raft"
 patterns: [leader-election]
 terms: [Raft, bully algorithm, ring election, heartbeat]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Geo-replication: a Raft cluster survives the loss of a region"
 patterns: [leader-election]
 terms: [geo-replication, quorum]

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: Ambassador
 pattern: ambassador
 order: 1

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: Why not just autoscale?
 order: 13
 minutes: 25

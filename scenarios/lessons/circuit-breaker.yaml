@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: Circuit breaker
 pattern: circuit-breaker
 order: 2

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: Consistency
 order: 3
 minutes: 19

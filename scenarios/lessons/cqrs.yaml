@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: CQRS
 pattern: cqrs
 order: 6

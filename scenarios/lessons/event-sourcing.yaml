@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: Event sourcing
 pattern: event-sourcing
 order: 7

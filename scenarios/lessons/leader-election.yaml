@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: Leader election
 pattern: leader-election
 order: 9

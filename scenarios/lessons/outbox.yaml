@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: Dual writes, the outbox and sagas
 order: 11
 minutes: 20

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: Publish-subscribe
 pattern: publish-subscribe
 order: 5

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: The Raft log
 pattern: leader-election
 order: 10

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: Sharding
 pattern: sharding
 order: 8

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: Strangler fig
 pattern: strangler-fig
 order: 4

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Message retention: a backlog expires during an outage"
 patterns: [publish-subscribe]
 terms: [retention, subscription, backlog]

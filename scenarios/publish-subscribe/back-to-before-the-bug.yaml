@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Message replay: a subscription seeks to an earlier time"
 patterns: [publish-subscribe]
 terms: [message replay, subscription]
@@ -10,7 +10,7 @@ story: >
   period, including any that were processed correctly. The subscribers must therefore be idempotent: processing an
   order twice must have the same effect as processing it once.
 result: >
-  The invoicing subscribers processed {handled_again of invoicing} orders a second time.
+  The invoicing subscribers processed {reprocessed of invoicing} orders a second time.
 run_for: 30s
 network: { preset: lan }
 
@@ -31,5 +31,5 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { metric: handled_again, of: invoicing, at_least: 300 }
+  - { metric: reprocessed, of: invoicing, at_least: 300 }
   - { metric: lost_messages, of: invoicing, is: 0 }

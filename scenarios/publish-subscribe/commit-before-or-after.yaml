@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Offset commits: at-most-once or at-least-once"
 patterns: [publish-subscribe]
 terms: [offset commit, at-most-once, at-least-once, offset, auto-commit, consumer]
@@ -11,7 +11,7 @@ story: >
   since the last commit are sent again.
 result: >
   Committing before processing lost {before: lost_messages of mailer} emails. Committing afterwards sent
-  {after: handled_again of mailer} duplicates, and auto-commit sent {automatic: handled_again of mailer}.
+  {after: reprocessed of mailer} duplicates, and auto-commit sent {automatic: reprocessed of mailer}.
 run_for: 20s
 network: { preset: lan }
 
@@ -53,9 +53,9 @@ knobs:
 expect:
   - { invariants: all }
   - { metric: lost_messages, of: mailer, at_least: 1, variant: before }
-  - { metric: handled_again, of: mailer, is: 0, variant: before }
-  - { metric: handled_again, of: mailer, at_least: 1, variant: after }
+  - { metric: reprocessed, of: mailer, is: 0, variant: before }
+  - { metric: reprocessed, of: mailer, at_least: 1, variant: after }
   - { metric: lost_messages, of: mailer, is: 0, variant: after }
-  - { metric: handled_again, of: mailer, variant: automatic, at_least: 1.5 times after }
+  - { metric: reprocessed, of: mailer, variant: automatic, at_least: 1.5 times after }
   - { metric: lost_messages, of: mailer, is: 0, variant: automatic }
   - { event: rebalance_ended, of: any broker, after: mailer-dies, within: 4s }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Log retention: messages expire before they are consumed"
 patterns: [publish-subscribe]
 terms: [retention, offset reset]
@@ -34,7 +34,7 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { event: position_deleted, of: any reporter, after: reporter-down, within: 40s, variant: latest }
+  - { event: offset_out_of_range, of: any reporter, after: reporter-down, within: 40s, variant: latest }
   - { metric: lost_messages, of: reporter, variant: earliest, at_least: 700 }
   - { metric: lost_messages, of: reporter, variant: latest, at_least: 1.2 times earliest }
   - { metric: lost_messages, of: reporter, is: 0, variant: longer }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Redelivery: a crash loses unsent acknowledgements"
 patterns: [publish-subscribe]
 terms: [redelivery, acknowledgement, at-least-once]
@@ -10,8 +10,8 @@ story: >
   again. Immediate acknowledgements make duplicates rare, but a real subscriber must still recognise and skip payments
   that were already executed.
 result: >
-  The tellers repeated {collected: handled_again of teller} payments in the batched variant, and
-  {at-once: handled_again of teller} in the immediate variant.
+  The tellers repeated {collected: reprocessed of teller} payments in the batched variant, and
+  {at-once: reprocessed of teller} in the immediate variant.
 run_for: 20s
 network: { preset: lan }
 
@@ -41,6 +41,6 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { metric: handled_again, of: teller, at_least: 10, variant: collected }
-  - { metric: handled_again, of: teller, at_most: 2, variant: at-once }
+  - { metric: reprocessed, of: teller, at_least: 10, variant: collected }
+  - { metric: reprocessed, of: teller, at_most: 2, variant: at-once }
   - { metric: lost_messages, of: teller, is: 0 }

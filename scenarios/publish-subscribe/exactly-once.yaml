@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Exactly-once processing: transactions prevent duplicate invoices"
 patterns: [publish-subscribe]
 terms: [exactly-once, Kafka transaction, read-committed]
@@ -10,8 +10,8 @@ story: >
   both the invoices and the processor's position in the input, or neither. The final consumer must use read-committed
   mode, which hides the invoices of unfinished and aborted transactions. Otherwise it still sees duplicates.
 result: >
-  The post consumer processed {after: handled_again of post} duplicate invoices without transactions,
-  {transaction: handled_again of post} with transactions and read-committed, and {careless: handled_again of post} with
+  The post consumer processed {after: reprocessed of post} duplicate invoices without transactions,
+  {transaction: reprocessed of post} with transactions and read-committed, and {careless: reprocessed of post} with
   read-uncommitted.
 run_for: 25s
 network: { preset: lan }
@@ -52,7 +52,7 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { metric: handled_again, of: post, at_least: 1, variant: after }
-  - { metric: handled_again, of: post, is: 0, variant: transaction }
-  - { metric: handled_again, of: post, at_least: 1, variant: careless }
+  - { metric: reprocessed, of: post, at_least: 1, variant: after }
+  - { metric: reprocessed, of: post, is: 0, variant: transaction }
+  - { metric: reprocessed, of: post, at_least: 1, variant: careless }
   - { metric: lost_messages, of: biller, is: 0 }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Producer acks: a leader failover loses acknowledged messages"
 patterns: [publish-subscribe, leader-election]
 terms: [producer acks, in-sync replicas, partition leader]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Fan-out: two consumer groups read one topic at their own pace"
 patterns: [publish-subscribe]
 terms: [fan-out, consumer group, topic, offset, consumer lag]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Hot partition: one key causes consumer lag"
 patterns: [publish-subscribe]
 terms: [hot partition, consumer lag, partition key, partition]

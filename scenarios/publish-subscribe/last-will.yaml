@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Last will: only a stable client ID keeps a restarted client from looking offline"
 patterns: [publish-subscribe]
 terms: [last will, client ID, MQTT keep-alive]

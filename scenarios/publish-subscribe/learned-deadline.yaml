@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Lease extension: short leases free a crashed worker's messages sooner than long ones"
 patterns: [publish-subscribe]
 terms: [lease extension, redelivery]

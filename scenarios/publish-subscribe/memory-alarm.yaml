@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Memory alarm: a shared connection deadlocks the queue"
 patterns: [publish-subscribe]
 terms: [memory alarm, backpressure]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Message ordering: adding partitions reorders a key's messages"
 patterns: [publish-subscribe]
 terms: [message ordering, partition]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Retained message: an old command repeats on every reconnect"
 patterns: [publish-subscribe]
 terms: [retained message]
@@ -9,8 +9,8 @@ story: >
   command was retained, the broker delivers it after every restart, and the gate opens again. Retain messages that
   describe state, not messages that request an action.
 result: >
-  The gate repeated the command {retained: handled_again of gate} times when it was retained, and
-  {once: handled_again of gate} times when it was not.
+  The gate repeated the command {retained: reprocessed of gate} times when it was retained, and
+  {once: reprocessed of gate} times when it was not.
 run_for: 100s
 network: { preset: lan }
 
@@ -28,6 +28,6 @@ faults:
 
 expect:
   - { invariants: all }
-  - { metric: handled_again, of: gate, variant: retained, at_least: 3 }
-  - { metric: handled_again, of: gate, variant: once, is: 0 }
+  - { metric: reprocessed, of: gate, variant: retained, at_least: 3 }
+  - { metric: reprocessed, of: gate, variant: once, is: 0 }
   - { metric: handled, of: gate, variant: once, is: 1 }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Shared subscription: without it, three subscribers each handle every message"
 patterns: [publish-subscribe]
 terms: [shared subscription, topic filter]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Head-of-line blocking: a poison message stalls a consumer"
 patterns: [publish-subscribe]
 terms: [head-of-line blocking, poison message, dead-letter topic]

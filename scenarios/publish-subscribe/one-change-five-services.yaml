@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Fan-out: five consumer groups read one topic"
 patterns: [publish-subscribe]
 terms: [fan-out, consumer group, producer, offset, consumer lag]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Dead-letter queue: setting poison messages aside frees subscribers"
 patterns: [publish-subscribe]
 terms: [dead-letter queue, poison message, negative acknowledgement]

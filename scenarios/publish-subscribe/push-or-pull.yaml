@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Push delivery: a burst overloads the subscriber, unlike pull"
 patterns: [publish-subscribe]
 terms: [push delivery, pull delivery]
@@ -9,8 +9,8 @@ story: >
   message not acknowledged within one second is sent again, and each such failure pauses the subscription briefly.
   With pull, the subscriber holds at most ten messages and processes each once.
 result: >
-  The resizer processed {push: handled_again of resizer} duplicates with push delivery, and
-  {pull: handled_again of resizer} with pull delivery.
+  The resizer processed {push: reprocessed of resizer} duplicates with push delivery, and
+  {pull: reprocessed of resizer} with pull delivery.
 run_for: 40s
 network: { preset: lan }
 
@@ -37,5 +37,5 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { metric: handled_again, of: resizer, at_least: 10, variant: push }
-  - { metric: handled_again, of: resizer, is: 0, variant: pull }
+  - { metric: reprocessed, of: resizer, at_least: 10, variant: push }
+  - { metric: reprocessed, of: resizer, is: 0, variant: pull }

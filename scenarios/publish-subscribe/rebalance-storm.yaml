@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Rebalance storm: a rolling restart pauses a consumer group"
 patterns: [publish-subscribe]
 terms: [rebalance storm, rebalance, eager rebalance, cooperative rebalance, static membership]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Backpressure: flow control for a slow subscriber"
 patterns: [publish-subscribe]
 terms: [backpressure, flow control, competing consumers]

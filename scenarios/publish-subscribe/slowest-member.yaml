@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Consumer group rebalance: all consumers wait for the slowest"
 patterns: [publish-subscribe]
 terms: [rebalance, static membership]

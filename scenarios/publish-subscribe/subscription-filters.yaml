@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Subscription filter: each service receives only the events it needs"
 patterns: [publish-subscribe]
 terms: [subscription filter, message attribute, backlog]

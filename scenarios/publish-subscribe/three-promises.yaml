@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "MQTT QoS: at-most-once loses messages unless the broker resends them"
 patterns: [publish-subscribe]
 terms: [QoS, delivery guarantee, at-most-once, at-least-once, exactly-once, persistent session]
@@ -10,9 +10,9 @@ story: >
   creates a duplicate when only the acknowledgement was lost. At QoS 2 (exactly-once), the broker and the display
   exchange four packets per reading, which lets the display discard duplicates.
 result: >
-  QoS 0 lost {at-most: lost_messages of display} readings and duplicated {at-most: handled_again of display}. QoS 1 lost
-  {at-least: lost_messages of display} and duplicated {at-least: handled_again of display}. QoS 2 lost
-  {exactly: lost_messages of display} and duplicated {exactly: handled_again of display}.
+  QoS 0 lost {at-most: lost_messages of display} readings and duplicated {at-most: reprocessed of display}. QoS 1 lost
+  {at-least: lost_messages of display} and duplicated {at-least: reprocessed of display}. QoS 2 lost
+  {exactly: lost_messages of display} and duplicated {exactly: reprocessed of display}.
 run_for: 60s
 network: { preset: lan, latency: 50ms }
 
@@ -43,6 +43,6 @@ expect:
   - { invariants: all }
   - { metric: lost_messages, of: display, at_least: 50, variant: at-most }
   - { metric: lost_messages, of: display, is: 0, variant: at-least }
-  - { metric: handled_again, of: display, at_least: 1, variant: at-least }
+  - { metric: reprocessed, of: display, at_least: 1, variant: at-least }
   - { metric: lost_messages, of: display, is: 0, variant: exactly }
-  - { metric: handled_again, of: display, is: 0, variant: exactly }
+  - { metric: reprocessed, of: display, is: 0, variant: exactly }

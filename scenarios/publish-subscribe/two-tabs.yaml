@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Session takeover: two clients with one ID disconnect each other"
 patterns: [publish-subscribe]
 terms: [session takeover, client ID]

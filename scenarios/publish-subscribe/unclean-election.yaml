@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Unclean leader election: an outdated replica keeps taking writes, but loses data"
 patterns: [publish-subscribe, leader-election]
 terms: [unclean leader election, ISR]

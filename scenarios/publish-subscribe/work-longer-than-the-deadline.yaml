@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Acknowledgement deadline: slow messages are processed again"
 patterns: [publish-subscribe]
 terms: [acknowledgement deadline, visibility timeout, lease extension]
@@ -10,8 +10,8 @@ story: >
   films. With lease extension, a subscriber keeps extending the deadline while it works, and each film is encoded
   once.
 result: >
-  The encoders processed {fixed: handled_again of encoder} duplicates with a fixed deadline, and
-  {extended: handled_again of encoder} with lease extension.
+  The encoders processed {fixed: reprocessed of encoder} duplicates with a fixed deadline, and
+  {extended: reprocessed of encoder} with lease extension.
 run_for: 60s
 network: { preset: lan }
 
@@ -40,5 +40,5 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { metric: handled_again, of: encoder, at_least: 5, variant: fixed }
-  - { metric: handled_again, of: encoder, is: 0, variant: extended }
+  - { metric: reprocessed, of: encoder, at_least: 5, variant: fixed }
+  - { metric: reprocessed, of: encoder, is: 0, variant: extended }

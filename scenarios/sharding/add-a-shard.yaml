@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Consistent hashing: adding a shard moves little data"
 patterns: [sharding]
 terms: [consistent hashing, modulo hashing, resharding, virtual node]
@@ -11,8 +11,8 @@ story: >
   belongs to the shard at the next position after its hash. Only the new shard's share of the data moves, about one
   eleventh.
 result: >
-  The modulo variant reassigned {modulo: moved_share of directory} of the data, and the ring variant
-  {ring: moved_share of directory}. From 2 s to 14 s, while the modulo variant was copying data, mean latency was
+  The modulo variant reassigned {modulo: moved_fraction of directory} of the data, and the ring variant
+  {ring: moved_fraction of directory}. From 2 s to 14 s, while the modulo variant was copying data, mean latency was
   {modulo: mean latency of user during 2s..14s} and {ring: mean latency of user during 2s..14s} respectively.
 run_for: 16s
 network: { preset: lan, bandwidth: 500Mbit/s }
@@ -61,7 +61,7 @@ knobs:
 
 expect:
   - { invariants: all }
-  - { metric: moved_share, of: directory, at_least: 90%, variant: modulo }
-  - { metric: moved_share, of: directory, at_most: 12%, variant: ring }
+  - { metric: moved_fraction, of: directory, at_least: 90%, variant: modulo }
+  - { metric: moved_fraction, of: directory, at_most: 12%, variant: ring }
   - { event: resharding_ended, of: directory, after: added, within: 14s }
   - { metric: latency, stat: mean, of: user, during: 2s..14s, at_least: 3 times ring, variant: modulo }

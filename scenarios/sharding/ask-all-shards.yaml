@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Scatter-gather: a query waits for the slowest shard"
 patterns: [sharding]
 terms: [scatter-gather, hash tag]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Big key: a blocking migration triggers a false failover"
 patterns: [sharding]
 terms: [big key, hash slot]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Orphaned documents: a count includes migrated records twice"
 patterns: [sharding]
 terms: [orphaned document, chunk migration]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Tombstones: deleted rows return after an early purge"
 patterns: [sharding]
 terms: [tombstone, anti-entropy repair]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Shard draining: a shard is removed without downtime"
 patterns: [sharding]
 terms: [shard draining, chunk migration]

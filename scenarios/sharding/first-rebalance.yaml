@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Shard rebalancing: a third shard takes over part of the ring"
 patterns: [sharding]
 terms: [shard, consistent hashing, modulo hashing, chunk]
@@ -62,4 +62,4 @@ expect:
   - { event: resharding_ended, of: directory, after: added, within: 10s }
   - { metric: success_rate, of: client, is: 100% }
 
-show: { layout: layers, slow_motion: [resharding_began], claim: moved_share of directory }
+show: { layout: layers, slow_motion: [resharding_began], claim: moved_fraction of directory }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Migration throttling: slower resharding protects latency"
 patterns: [sharding]
 terms: [migration throttling, resharding]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Hot key: adding shards does not help"
 patterns: [sharding]
 terms: [hot key]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Range sharding: sequential keys create a hot spot"
 patterns: [sharding]
 terms: [range sharding, hash sharding, hot spot, shard key]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Jumbo chunk: one large key blocks the removal of a shard"
 patterns: [sharding]
 terms: [jumbo chunk, chunk splitting]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Leaderless replication: a node joins the ring"
 patterns: [sharding]
 terms: [leaderless replication, read and write quorums, replication factor]

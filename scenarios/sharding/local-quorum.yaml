@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Consistency level: LOCAL_QUORUM survives the loss of a region"
 patterns: [sharding]
 terms: [consistency level, hinted handoff]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Shard failure: data without replicas is lost"
 patterns: [sharding]
 terms: [shard failure]
@@ -7,7 +7,7 @@ story: >
   Clients (user) send requests through a router to four shards. At 2 s shard-3 crashes and loses its disk. Requests
   for its keys fail, while the other shards are unaffected. At 5 s an operator abandons the shard, and the coordinator
   (directory) assigns its keys to the other shards, without their values. Requests succeed again, but two correctness
-  checks fail, as expected: nothing-lost (acknowledged writes survive) and linearizability (every read returns the
+  checks fail, as expected: no-lost-writes (acknowledged writes survive) and linearizability (every read returns the
   latest write).
 result: >
   Between the crash and the reassignment, {success_rate of user during dies..given-up} of the requests succeeded; from
@@ -47,16 +47,16 @@ system:
 
 faults:
   - { id: dies, at: 2s, crash: shard-3, disk: lose }
-  - { id: given-up, at: 5s, give-up-shard: shard-3 }
+  - { id: given-up, at: 5s, abandon-shard: shard-3 }
 
 knobs:
   - { path: system.directory.placement, label: Placement, values: [slots, ring, rendezvous] }
 
 
 expect:
-  - { invariants: nothing-lost, is: violated }
+  - { invariants: no-lost-writes, is: violated }
   - { invariants: linearizability, is: violated }
-  - { event: shard_given_up, of: directory, after: given-up, within: 100ms }
+  - { event: shard_abandoned, of: directory, after: given-up, within: 100ms }
   - { metric: success_rate, of: user, during: 6s..10s, at_least: 99.9% }
 accept: [failed requests at user]
 

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Hash slots: after resharding, one crashed master stops Redis Cluster until the failover"
 patterns: [sharding]
 terms: [hash slot, ASK redirect, replica promotion]

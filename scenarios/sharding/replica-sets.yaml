@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Replica sets: a shard survives the crash of its leader"
 patterns: [sharding, leader-election]
 terms: [replica set]

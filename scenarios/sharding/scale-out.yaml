@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Scalability: throughput grows with the number of shards"
 patterns: [sharding]
 terms: [scalability, throughput, bottleneck]

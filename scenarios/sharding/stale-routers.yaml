@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Stale shard map: routers are redirected after a migration"
 patterns: [sharding]
 terms: [shard map, request routing, chunk]

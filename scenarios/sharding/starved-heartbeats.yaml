@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Heartbeat starvation: resharding causes needless elections"
 patterns: [sharding, leader-election]
 terms: [heartbeat starvation, migration throttling]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Chunk migration: the destination shard crashes"
 patterns: [sharding]
 terms: [chunk migration]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Memory fragmentation: adding a shard frees no memory"
 patterns: [sharding]
 terms: [fragmentation, working set]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Shard balancers: one causes no conflict, but two order every move twice"
 patterns: [sharding]
 terms: [shard balancer, fencing token]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Replica promotion: failover needs a majority of masters"
 patterns: [sharding]
 terms: [replica promotion]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Zone sharding: hashing sends requests overseas, and zones keep them local"
 patterns: [sharding]
 terms: [zone sharding, consistent hashing]

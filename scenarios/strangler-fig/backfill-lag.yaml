@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Backfill: a copy at full speed leaves the standbys behind"
 patterns: [strangler-fig]
 terms: [backfill, replication lag, cutover]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Backfill: insert-if-absent skips the stale rows"
 patterns: [strangler-fig]
 terms: [backfill, dual write, data drift]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Big-bang migration: a slow service rolls back all routes, instead of one"
 patterns: [strangler-fig]
 terms: [big-bang migration, canary, rollback, blast radius]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Traffic mirroring: a slow shadow service throttles only users who wait for it"
 patterns: [strangler-fig]
 terms: [traffic mirroring]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Single point of failure: the facade crashes"
 patterns: [strangler-fig]
 terms: [single point of failure, facade]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Strangler fig: one route leaves the monolith, another is rolled back"
 patterns: [strangler-fig]
 terms: [strangler fig, monolith, facade, shadow traffic, canary, rollback]

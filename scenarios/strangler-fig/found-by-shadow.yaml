@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Shadow traffic: finding wrong responses before users do"
 patterns: [strangler-fig]
 terms: [shadow traffic, response comparison, response noise]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Dual writes: a partial failure causes data drift"
 patterns: [strangler-fig]
 terms: [dual write, data drift, change data capture, reconciliation]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Canary analysis: too little traffic for a reliable check"
 patterns: [strangler-fig]
 terms: [canary analysis, canary]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Online migration: fenced cutovers keep the data consistent under random faults"
 patterns: [strangler-fig]
 terms: [online migration, cutover]

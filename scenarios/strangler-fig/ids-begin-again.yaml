@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Id collisions: the sequence restarts at 1 after cutover"
 patterns: [strangler-fig]
 terms: [id collision, cutover, logical replication]

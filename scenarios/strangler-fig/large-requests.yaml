@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Shadow traffic coverage: large requests are never mirrored"
 patterns: [strangler-fig]
 terms: [shadow coverage, shadow traffic]
@@ -40,7 +40,7 @@ knobs:
 expect:
   - { invariants: all }
   - { metric: wrong_answers, of: facade, is: 0, variant: guarded }
-  - { metric: copies_left_out, of: facade, at_least: 500, variant: guarded }
+  - { metric: shadow_requests_skipped, of: facade, at_least: 500, variant: guarded }
   - { metric: new_share, of: facade, is: 0%, variant: guarded }
   - { metric: answers_differ, of: facade, is: 0%, variant: no-guard }
   - { metric: wrong_answers, of: facade, at_least: 100, variant: no-guard }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Fencing: epochs keep a facade with stale routes from writing to the old system"
 patterns: [strangler-fig]
 terms: [fencing, stale route, system of record]
@@ -40,7 +40,7 @@ variants:
 
 expect:
   - { invariants: all, variant: epochs }
-  - { invariants: one-record, is: violated, variant: no-epochs }
+  - { invariants: single-system-of-record, is: violated, variant: no-epochs }
   - { invariants: both-sides-agree, is: violated, variant: no-epochs }
   - { invariants: linearizability, is: violated, variant: no-epochs }
   - { metric: success_rate, of: browser, at_least: 99%, variant: epochs }

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Decommissioning: a hidden dependency reads the legacy database"
 patterns: [strangler-fig]
 terms: [decommissioning, hidden dependency, reverse replication]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Rollback: reverse replication keeps the writes that would be lost"
 patterns: [strangler-fig]
 terms: [rollback, reverse replication]

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Strangler fig: migrating a monolith route by route"
 patterns: [strangler-fig]
 terms: [strangler fig, monolith, facade, backfill, shadow traffic, canary, cutover]

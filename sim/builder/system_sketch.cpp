@@ -33,7 +33,7 @@ bool lacksLink(const SystemBuilder& system, const std::string& group) {
   for (const std::string_view path : spec.values.missing())
     if (spec.kind->parameters->find(path)->type == ParameterType::group_name) return true;
   const auto alone =
-      fmt::format("{{ orrery: 1, title: a, run_for: 1s, system: {{ a: {{ kind: {} }} }} }}", spec.kind->name);
+      fmt::format("{{ orrery: 2, title: a, run_for: 1s, system: {{ a: {{ kind: {} }} }} }}", spec.kind->name);
   return spec.kind->caller && !system.with(alone).errors().empty();
 }
 

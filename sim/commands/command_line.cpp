@@ -17,7 +17,6 @@
 #include "core/check.h"
 #include "core/value_text.h"
 #include "input/installation.h"
-#include "patterns/aliases.h"
 
 namespace orrery::cli {
 
@@ -56,7 +55,7 @@ ExitCode dispatch(const Words& words) {
   if (first == "complete") return complete(rest, commands);
   if (first == "-h" || first == "--help") return help({.command = rest.empty() ? "" : rest.front()});
   if (first == "--version") return EarlyExit{fmt::format("orrery {}\n", program_version()), ExitCode::held}.show();
-  const auto command = std::ranges::find(commands, declared_name(NameCategory::command, first), &Command::name);
+  const auto command = std::ranges::find(commands, first, &Command::name);
   if (command != commands.end()) return carry_out(*command, rest, commands);
   if (!first.starts_with('-')) return usage_error({}, unknown_command_text(first, commands)).show();
   const std::string option = first.substr(0, first.find('='));

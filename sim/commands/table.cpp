@@ -23,6 +23,7 @@
 #include "commands/replay/command_replay.h"
 #include "commands/run/command_run.h"
 #include "commands/script/script_commands.h"
+#include "commands/upgrade/command_upgrade.h"
 #include "commands/validate/command_schema.h"
 #include "commands/validate/command_validate.h"
 #include "commands/weak_points/command_weak_points.h"
@@ -66,6 +67,7 @@ std::vector<Command> all_commands() {
   add_row(table, declare_describe, describe);
   add_row(table, declare_import, import_command);
   add_row(table, declare_validate, validate);
+  add_row(table, declare_upgrade, upgrade);
   add_row(table, declare_schema, schema);
   add_row(table, declare_export, export_any);
   add_row(table, declare_log, log);

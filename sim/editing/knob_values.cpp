@@ -12,6 +12,7 @@
 #include "scenario/language/manifest_fragment.h"
 #include "scenario/language/setting_argument.h"
 #include "scenario/language/settings.h"
+#include "scenario/migration/migration.h"
 #include "text/quoted.h"
 
 namespace orrery::gui {
@@ -87,6 +88,7 @@ YamlPath withPositions(const YamlNode& root, YamlPath keys) {
 
 std::optional<YamlNode> treeOf(const std::string& text, const std::string& variant) {
   std::optional<YamlNode> root = parse_map(text);
+  if (root && migration::is_format_1(*root)) root = parse_map(migration::editable_text(text));
   if (!root) return root;
   for (const YamlEntry& change : settingsOfVariant(*root, variant).second)
     if (const auto setting = find_setting(*root, change.key, &change.value))
@@ -137,8 +139,9 @@ std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const 
   return out;
 }
 
-EditedText withSetting(const std::string& text, const std::string& variant, std::string_view path,
+EditedText withSetting(const std::string& source, const std::string& variant, std::string_view path,
                        const std::string& yaml) {
+  const std::string text = migration::editable_text(source);
   const std::optional<YamlNode> file = parse_map(text), root = treeOf(text, variant);
   if (!file || !root) return tl::unexpected(std::string("the text is not valid YAML: fix its errors first"));
   const auto setting = editableSetting(*root, path);

@@ -12,6 +12,7 @@
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/fields.h"
+#include "scenario/language/manifest_fragment.h"
 #include "scenario/language/settings.h"
 #include "scenario/system/derived_settings.h"
 
@@ -54,7 +55,7 @@ YamlNode withImpliedSettings(YamlNode root, const Scenario& scenario) {
   Reporter ignored;
   ignored.add_source(scenario.name, scenario.source);
   LoadContext load{ignored, {}};
-  resolve_aliases(load, root);
+  translate_manifests(load, root);
   apply_call_defaults(load, root);
   apply_presets(load, root);
   derive_settings(root);
@@ -122,7 +123,6 @@ std::vector<FaultWords> enabledFaults(const Scenario& scenario, const YamlNode& 
     YamlNode settings = *items[i];
     for (const std::string_view key : {"id", "enabled", "optional"}) erase(settings, key);
     std::erase_if(settings.entries, [&](const YamlEntry& entry) {
-      // The verb may be written as an alias.
       return entry.key == verb.name.text() || entry.value.text == target;
     });
     all.push_back({fault->id,

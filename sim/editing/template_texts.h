@@ -3,7 +3,7 @@
 
 namespace orrery::gui {
 
-inline constexpr const char* kService = R"(orrery: 1
+inline constexpr const char* kService = R"(orrery: 2
 title: My service
 story: >
   Clients (users) call a service (web). One instance is temporarily slow.
@@ -27,7 +27,7 @@ expect:
   - { metric: success_rate, of: users, at_least: 90% }
 )";
 
-inline constexpr const char* kShop = R"(orrery: 1
+inline constexpr const char* kShop = R"(orrery: 2
 title: My shop
 story: >
   The shop service calls the stock service for each order. During an outage of stock,
@@ -62,7 +62,7 @@ expect:
   - { event: breaker_opened, of: any shop, after: trouble, within: 5s }
 )";
 
-inline constexpr const char* kCluster = R"(orrery: 1
+inline constexpr const char* kCluster = R"(orrery: 2
 title: My cluster
 story: >
   Five Raft servers replicate a key-value store. The leader crashes while clients read and write.
@@ -87,7 +87,7 @@ expect:
   - { event: became_leader, of: any server, after: leader-dies, within: 2s }
 )";
 
-inline constexpr const char* kEmptySystem = R"(orrery: 1
+inline constexpr const char* kEmptySystem = R"(orrery: 2
 title: My system
 run_for: 10s
 

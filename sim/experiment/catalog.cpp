@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <system_error>
 
-#include "patterns/aliases.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_tree.h"
@@ -45,7 +44,7 @@ std::string find_experiment(const std::string& path_or_name) {
       (path_or_name.ends_with(kFileEnding) || has_experiment_key(path_or_name)))
     return path_or_name;
   for (const fs::path& file : library_files())
-    if (name_in_library(file) == declared_name(NameCategory::scenario, path_or_name)) return file.string();
+    if (name_in_library(file) == path_or_name) return file.string();
   return {};
 }
 

@@ -123,9 +123,9 @@ struct Experiment {
 
 // What qualifies the figures of a run. Each HarmCount (run/harm_tally.h) is one too.
 struct Diagnosis {
-  static constexpr std::string_view kUtilisation = "utilisation";  // of the busiest group, which is the subject
-  static constexpr std::string_view kLinkUtilisation = "link_utilisation";  // of a link that is the bottleneck
-  static constexpr std::string_view kCpuUtilisation = "cpu_utilisation";  // of the busiest group, if its CPU limits it
+  static constexpr std::string_view kUtilisation = "utilization";  // of the busiest group, which is the subject
+  static constexpr std::string_view kLinkUtilisation = "link_utilization";  // of a link that is the bottleneck
+  static constexpr std::string_view kCpuUtilisation = "cpu_utilization";  // of the busiest group, if its CPU limits it
   static constexpr std::string_view kQueueGrowth = "queue_growth";  // of a group, per second
   static constexpr std::string_view kLeftOut = "left_out";          // the share of failed requests that a measure omits
   static constexpr std::string_view kUnmodelled = "unmodelled";     // the subject is a limit of a preset

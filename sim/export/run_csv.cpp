@@ -1,23 +1,21 @@
 #include <fmt/format.h>
 
 #include "export/run_formats.h"
-#include "run_file/output_aliases.h"
 #include "text/safe_text.h"
 
 namespace orrery {
 
 void write_csv(const ExportedRun& run, const TextOutput& out) {
   const run_file::RunFile& file = run.file;
-  CsvAliases aliased("export.csv");
-  out(aliased("event,time_ns,kind,node,name,peer,cause,a,b,c,details\n"));
+  out("event,time_ns,kind,node,name,peer,cause,a,b,c,details\n");
   for_each_event(run, [&](const run_file::Event& event) {
     const Record& record = event.record;
-    out(aliased(fmt::format(
+    out(fmt::format(
         "{},{},{},{},{},{},{},{},{},{},{}\n", static_cast<std::uint64_t>(record.id), record.time.nanoseconds(),
         record_kind_text(record.kind), record.node == kNoNode ? "" : csv_cell(file.node_name(record.node)),
         record.name == kNoName ? "" : csv_cell(file.name(record.name)),
         record.peer == kNoNode ? "" : csv_cell(file.node_name(record.peer)), static_cast<std::uint64_t>(record.cause),
-        record.a, record.b, record.c, csv_cell(event.details_json()))));
+        record.a, record.b, record.c, csv_cell(event.details_json())));
   });
 }
 

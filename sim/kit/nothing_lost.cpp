@@ -7,7 +7,7 @@
 
 namespace orrery {
 
-void NothingLost::on_batch(const RecordBatch& batch) {
+void NoLostWrites::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     const auto client = clients_.position(record.node);
     if (!client) continue;
@@ -23,7 +23,7 @@ void NothingLost::on_batch(const RecordBatch& batch) {
   }
 }
 
-void NothingLost::invoke(const Record& record, std::size_t client) {
+void NoLostWrites::invoke(const Record& record, std::size_t client) {
   // The versions of these do not belong to the key of the request.
   for (const Name other : {client_history::kCreate, store_operations::kGetMany, store_operations::kCount})
     if (record.name == other.id()) return;
@@ -33,7 +33,7 @@ void NothingLost::invoke(const Record& record, std::size_t client) {
   open_[client][record.a] = {record.b, version == nullptr ? 0 : *version, is_read};
 }
 
-void NothingLost::succeed(const Record& record, std::size_t client) {
+void NoLostWrites::succeed(const Record& record, std::size_t client) {
   const auto ended = open_[client].extract(record.a);
   if (ended.empty()) return;
   const auto [key, acknowledged, is_read] = ended.mapped();

@@ -12,13 +12,13 @@
 
 namespace orrery {
 
-class NothingLost final : public Checker {
+class NoLostWrites final : public Checker {
  public:
   // Of `stale_readers`, which are among the clients, only writes are judged.
-  explicit NothingLost(std::vector<NodeId> clients, std::vector<NodeId> stale_readers = {})
+  explicit NoLostWrites(std::vector<NodeId> clients, std::vector<NodeId> stale_readers = {})
       : clients_(std::move(clients)), stale_readers_(std::move(stale_readers)), open_(clients_.size()) {}
 
-  std::string name() const override { return "nothing-lost"; }
+  std::string name() const override { return "no-lost-writes"; }
   std::string claim() const override {
     return "An acknowledged write is never lost: each store that it is owed to still holds it or has replaced it, and "
            "it "

@@ -10,9 +10,8 @@ foreach(pattern cqrs leader_election publish_subscribe sharding)
   orrery_unit(orrery_patterns ${pattern} ^${pattern}/)
 endforeach()
 
-# The tables are separate libraries, so that a test program can link its own.
+# The table is a separate library, so that a test program can link its own.
 orrery_library(pattern_table warm SOURCES patterns.cpp LINKS orrery_patterns orrery_program)
-orrery_library(alias_table cold SOURCES alias_table.cpp)
 file(GLOB presets RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS preset*.cpp)
-orrery_library(registry cold SOURCES registry.cpp aliases.cpp ${presets} risks.cpp size_limits.cpp
-  LINKS orrery_pattern_table orrery_alias_table)
+orrery_library(registry cold SOURCES registry.cpp ${presets} risks.cpp size_limits.cpp
+  LINKS orrery_pattern_table)

@@ -7,10 +7,16 @@
 #include <fmt/ranges.h>
 
 #include "core/value_text.h"
-#include "patterns/aliases.h"
 #include "text/words.h"
 
 namespace orrery {
+
+std::string translated_word(std::string_view table, std::string_view word) {
+  for (const std::string_view pair : words(table))
+    if (const std::size_t sign = pair.find('='); pair.substr(0, sign) == word)
+      return std::string(pair.substr(sign + 1));
+  return std::string(word);
+}
 
 namespace products {
 
@@ -22,10 +28,10 @@ std::vector<std::string> listed(std::string text) {
   return {found.begin(), found.end()};
 }
 
-// Translates a list of words by a table as in Alias::words, in which `+` joins several results.
+// Translates a list of words by a table for translated_word(), in which `+` joins several results.
 std::string translated(const std::string& text, std::string_view table) {
   std::vector<std::string> results;
-  for (const std::string& word : listed(text)) results.push_back(Alias{{}, {}, {}, {}, table}.to_declared(word));
+  for (const std::string& word : listed(text)) results.push_back(translated_word(table, word));
   std::string joined = fmt::format("{}", fmt::join(results, " "));
   std::ranges::replace(joined, '+', ' ');
   return joined;

@@ -14,6 +14,9 @@
 
 namespace orrery {
 
+// A product's word for a value, translated by a table such as "first=earliest now=latest". Any other word is unchanged.
+std::string translated_word(std::string_view table, std::string_view word);
+
 // In a preset, a path that begins with this is a policy of the group's only call.
 inline constexpr std::string_view kCallPath = "call.";
 
@@ -43,7 +46,7 @@ struct ProductSetting {
   std::string_view key() const { return name.empty() ? path : name; }
   // `name`, then the other names.
   std::vector<std::string_view> names() const;
-  // The two parts of `range`; the second as in Alias::words.
+  // The two parts of `range`; the second a table for translated_word().
   std::string_view bounds() const;
   std::string_view spellings() const { return range.substr(bounds().size()); }
 };
@@ -96,7 +99,7 @@ struct Unmodelled {
 
 // How a product writes times and sizes. Orrery's own units remain valid unless the product redefines them.
 struct ProductSyntax {
-  std::string_view units = {};  // as in Alias::words: "m=1min d=24h MB=1MiB"
+  std::string_view units = {};  // a table for translated_word(): "m=1min d=24h MB=1MiB"
   bool has_sums = false;        // 1m30s
 };
 

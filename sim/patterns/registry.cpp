@@ -10,7 +10,6 @@
 #include "core/life_cycle.h"
 #include "faults/fault_effects.h"
 #include "kit/measure_traffic.h"
-#include "patterns/aliases.h"
 #include "patterns/presets.h"
 #include "services/coordination/config_watcher.h"
 #include "services/deployment/deployment_events.h"
@@ -57,7 +56,6 @@ std::span<const NodeKind> node_kinds() {
 }
 
 const NodeKind* find_node_kind(std::string_view name) {
-  name = declared_name(NameCategory::kind, name);
   for (const NodeKind& kind : node_kinds())
     if (kind.name == name) return &kind;
   return nullptr;
@@ -85,7 +83,6 @@ std::span<const FaultVerb> fault_verbs() {
 }
 
 const FaultVerb* find_fault_verb(std::string_view name) {
-  name = declared_name(NameCategory::fault, name);
   for (const FaultVerb& verb : fault_verbs())
     if (verb.name.text() == name) return &verb;
   return nullptr;
@@ -151,7 +148,6 @@ const std::map<std::string_view, Metric>& delay_metrics() {
 }
 
 const Metric* find_metric(std::string_view name) {
-  name = declared_name(NameCategory::metric, name);
   for (const Metric* metric : metrics())
     if (metric->name == name) return metric;
   const auto delay = delay_metrics().find(name);

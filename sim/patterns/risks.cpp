@@ -6,14 +6,14 @@ namespace orrery {
 
 std::span<const std::string_view> loss_invariants() {
   static constexpr std::string_view kNames[] = {
-      "linearizability", "quorum-reads", "commands-once", "both-sides-agree", "all-shown",
-      "all-relayed",     "all-handled",  "end-to-end",    "view-is-fold",     "at-least-once-delivery"};
+      "linearizability", "quorum-reads", "commands-once", "both-sides-agree",    "all-projected",
+      "all-relayed",     "all-handled",  "end-to-end",    "view-matches-source", "at-least-once-delivery"};
   return kNames;
 }
 
 std::span<const std::string_view> difference_invariants() {
-  static constexpr std::string_view kNames[] = {"both-sides-agree", "one-record", "view-is-fold", "entity-order",
-                                                "no-stale-writes"};
+  static constexpr std::string_view kNames[] = {"both-sides-agree", "single-system-of-record", "view-matches-source",
+                                                "entity-order", "no-stale-writes"};
   return kNames;
 }
 
@@ -23,12 +23,12 @@ std::span<const std::string_view> difference_metrics() {
 }
 
 std::span<const std::string_view> once_invariants() {
-  static constexpr std::string_view kNames[] = {"once-over-moves", "exactly-once", "commands-once"};
+  static constexpr std::string_view kNames[] = {"no-duplicate-writes", "exactly-once", "commands-once"};
   return kNames;
 }
 
 std::string_view cause_of_invariant(std::string_view invariant) {
-  return invariant == "view-is-fold" ? "entity-order" : "";
+  return invariant == "view-matches-source" ? "entity-order" : "";
 }
 
 std::span<const std::string_view> loss_metrics() {

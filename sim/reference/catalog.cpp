@@ -7,7 +7,6 @@
 #include "core/life_cycle.h"
 #include "core/statistic.h"
 #include "faults/nemesis.h"
-#include "patterns/aliases.h"
 #include "patterns/presets.h"
 #include "patterns/registry.h"
 #include "reference/glossary.h"
@@ -38,16 +37,6 @@ std::vector<const Forms*> all_forms() {
   return all;
 }
 
-void add_alias(Entry& entry, const Alias& alias) {
-  if (alias.declared != entry.name || contains(entry.synonyms, alias.spelling)) return;
-  if (!alias.scope.empty() && !contains(entry.owners, alias.scope)) return;
-  entry.synonyms.emplace_back(alias.spelling);
-  std::string& note = entry.alias_notes.emplace_back(alias.spelling);
-  if (!alias.words.empty()) note += fmt::format(", whose values translate to this setting as {}", alias.words);
-  if (alias.offset != 0)
-    note += fmt::format("; setting the alias to N is the same as setting this to N{:+}", alias.offset);
-}
-
 class CatalogBuilder {
  public:
   std::vector<Entry> build() && {
@@ -65,7 +54,6 @@ class CatalogBuilder {
     add_language();
     add_value_types();
     add(Category::file, "run-file", "The tables of the run file that `orrery run --trace FILE` writes");
-    add_aliases();
     std::vector<Entry> all;
     for (auto& [category, entries] : entries_) std::ranges::move(entries, std::back_inserter(all));
     return all;
@@ -103,9 +91,9 @@ class CatalogBuilder {
   void add_deployment() {
     for (const Parameter& setting : deployment::settings()) {
       Entry& entry = add(Category::setting, setting.path, setting_help(setting), {}, language::group.name);
-      for (const Alias& alias : manifest_aliases()) {
+      for (const ManifestName& alias : manifest_names()) {
         if (alias.declared != setting.path || setting.range == kSharedSection) continue;
-        add_once(entry.alias_notes, alias.spelling);
+        add_once(entry.manifest_names, alias.spelling);
         // The other keys are everyday words.
         for (const std::string_view key : parts_between(alias.spelling, "."))
           if (ascii::lower(key.substr(1)) != key.substr(1)) add_once(entry.synonyms, key);
@@ -169,19 +157,6 @@ class CatalogBuilder {
       add(Category::type, forms->name, forms->help);
       for (const Form& form : forms->list) add(Category::form, form.name, form.help, {}, forms->name);
     }
-  }
-
-  void add_aliases() {
-    for (const auto& [category, alias_category] : {std::pair(Category::kind, NameCategory::kind),
-                                                   {Category::setting, NameCategory::setting},
-                                                   {Category::key, NameCategory::setting},
-                                                   {Category::fault, NameCategory::fault},
-                                                   {Category::metric, NameCategory::metric},
-                                                   {Category::event, NameCategory::event},
-                                                   {Category::invariant, NameCategory::invariant}})
-      for (const Alias& alias : aliases())
-        if (alias.category == alias_category)
-          for (Entry& entry : entries_[category]) add_alias(entry, alias);
   }
 
   std::map<Category, std::vector<Entry>> entries_;

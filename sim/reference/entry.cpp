@@ -38,9 +38,9 @@ Entries pointers_to(const std::vector<Entry>& entries) {
   return pointers;
 }
 
-std::string summary_with_aliases(const Entry& entry) {
-  if (entry.alias_notes.empty()) return entry.summary;
-  return fmt::format("{} (alias: {})", entry.summary, fmt::join(entry.alias_notes, "; "));
+std::string full_summary(const Entry& entry) {
+  if (entry.manifest_names.empty()) return entry.summary;
+  return fmt::format("{} (Kubernetes: {})", entry.summary, fmt::join(entry.manifest_names, "; "));
 }
 
 }  // namespace orrery::reference

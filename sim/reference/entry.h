@@ -46,10 +46,10 @@ struct Entry {
   std::string summary = {};                   // definition, help line or title
   std::vector<std::string> patterns = {};     // that declare it, or that a scenario shows
   std::vector<std::string> owners = {};       // kinds, faults or sections that have it; the kinds in a scenario
-  std::vector<std::string> synonyms = {};     // glossary synonyms and aliases
+  std::vector<std::string> synonyms = {};     // glossary synonyms and Kubernetes' names
   std::vector<std::string> see = {};          // names of related entries; the terms that a scenario declares
   std::string details = {};                   // a scenario's story; what counts as exercising an invariant
-  std::vector<std::string> alias_notes = {};  // each alias, with the conversion of its values
+  std::vector<std::string> manifest_names = {};  // Kubernetes' names for the setting
   std::vector<std::string> related = {};      // words that lead to a glossary entry without being its synonyms
   std::string question = {};                  // that a scenario answers
   std::size_t order = 0;                      // a scenario's position in the teaching order
@@ -62,7 +62,7 @@ using Entries = std::vector<const Entry*>;
 Entries pointers_to(const std::vector<Entry>& entries);
 
 // The summary, followed by the other spellings that scenario files accept for the name.
-std::string summary_with_aliases(const Entry& entry);
+std::string full_summary(const Entry& entry);
 
 template <class List, class Value>
 bool contains(const List& list, const Value& value) {

@@ -82,7 +82,7 @@ std::vector<Entry> invariant_entries() {
   for (const NodeKind& kind : node_kinds()) {
     if (kind.store || kind.consumer) {
       std::vector<std::unique_ptr<Checker>> of_ledger;
-      of_ledger.push_back(std::make_unique<NothingLost>(std::vector<NodeId>()));
+      of_ledger.push_back(std::make_unique<NoLostWrites>(std::vector<NodeId>()));
       add_invariants(entries, of_ledger, kind, kind.pattern);
     }
     for (const ParameterValues& values : probe_configurations(kind)) {

@@ -15,7 +15,7 @@ namespace orrery {
 namespace {
 
 std::span<const std::string_view> load_metrics_of(const GroupSpec& group) {
-  static constexpr std::string_view kNames[] = {"utilisation", "mean_busy_workers", "queue_growth", "cpu_utilisation"};
+  static constexpr std::string_view kNames[] = {"utilization", "mean_busy_workers", "queue_growth", "cpu_utilization"};
   return std::span(kNames).first(deployment::is_supervised(group.values) ? 4 : 3);
 }
 

@@ -42,14 +42,14 @@ class DataJudge {
           for (const GroupSpec* producer : system_.producers_for(*group)) lossy_.insert(producer->name);
       }
     }
-    const bool allows_any = expects_invariant(scenario_, NothingLost({}).name(), true);
+    const bool allows_any = expects_invariant(scenario_, NoLostWrites({}).name(), true);
     for (DataAccount& account : result_.data.accounts)
       for (DataIncident& loss : account.losses)
         loss.is_expected = allows_any || allows_loss(loss.place) || allows_loss(account.loser(loss));
   }
 
   void judge_losses(const DataAccount& account) {
-    const NothingLost checker({});
+    const NoLostWrites checker({});
     // A group without writes must not make `invariants: all` undecided.
     const bool is_owed_writes =
         (account.role == "store" || account.role == "consumer") &&
@@ -161,7 +161,7 @@ class DataJudge {
                                                                                        : nullptr;
     for (InvariantFinding& finding : result_.invariants) {
       if (finding.state() != InvariantFinding::State::held) continue;
-      if (finding.name == NothingLost({}).name() && !account.losses.empty())
+      if (finding.name == NoLostWrites({}).name() && !account.losses.empty())
         finding.unpromised = fmt::format("the scenario accepts a loss for {}: {}",
                                          account.loser(account.losses.front()), account.losses.front().text);
       if (repeated == nullptr || std::ranges::count(once_invariants(), finding.name) == 0) continue;

@@ -95,7 +95,8 @@ bool can_violate(SevereHarm harm, const std::string& invariant) {
   const bool is_of_copies = invariant == kCopiesAgree || is_among(difference_invariants(), invariant);
   switch (harm) {
     case SevereHarm::lost_writes:
-      return invariant == NothingLost({}).name() || invariant == kCopiesAgree || is_among(loss_invariants(), invariant);
+      return invariant == NoLostWrites({}).name() || invariant == kCopiesAgree ||
+             is_among(loss_invariants(), invariant);
     case SevereHarm::repeated_effects:
       return invariant == kEffectsOnce || invariant == "linearizability" || is_among(once_invariants(), invariant);
     case SevereHarm::half_done_operations: return invariant == kAllOrUndone;

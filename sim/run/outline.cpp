@@ -285,7 +285,7 @@ OutlineQueries::OutlineQueries(const Scenario& scenario, const Outline& outline,
   };
   // Released results have these metrics in the row of the whole run, so scripts may look for them there.
   const auto is_in_whole = [&](const Expectation& topic) {
-    constexpr std::string_view kReleased[] = {"money_under_way", "orders_unshipped", "filtered_messages"};
+    constexpr std::string_view kReleased[] = {"money_in_transit", "orders_unshipped", "filtered_messages"};
     return is_final(topic) || std::ranges::count(kReleased, topic.subject) > 0;
   };
   std::vector<Phase> phases = main_phases_of(scenario, times);

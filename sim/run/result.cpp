@@ -13,6 +13,7 @@
 #include "run/harm_json.h"
 #include "run/idle_faults.h"
 #include "run/tone_text.h"
+#include "scenario/migration/old_names.h"
 
 namespace orrery {
 
@@ -63,16 +64,19 @@ Json metric_json(const MetricFinding& metric) {
 }
 
 Json load_json(const LoadFinding& load) {
-  Json json{{"busiest", load.busiest}, {"utilisation", load.utilisation}, {"growing_queues", Json::object()}};
+  Json json{{"busiest", load.busiest}, {"utilization", load.utilisation}, {"growing_queues", Json::object()}};
   for (const auto& [group, rate] : load.growing) json["growing_queues"][group] = rate;
   if (load.is_of_cpu) json["is_of_cpu"] = true;
-  if (!load.link.empty()) json.update({{"link", load.link}, {"link_utilisation", load.link_utilisation}});
+  if (!load.link.empty()) json.update({{"link", load.link}, {"link_utilization", load.link_utilisation}});
   return json;
 }
 
-LoadFinding load_from(const Json& json) {
+LoadFinding load_from(const Json& stored) {
+  Json json;
+  for (const auto& item : stored.items())
+    json[migration::current_name(migration::NameKind::metric, item.key())] = item.value();
   LoadFinding load{
-      json.at("busiest"), json.at("utilisation"), {}, json.value("link", ""), json.value("link_utilisation", 0.0)};
+      json.at("busiest"), json.at("utilization"), {}, json.value("link", ""), json.value("link_utilization", 0.0)};
   load.is_of_cpu = json.value("is_of_cpu", false);
   for (const auto& queue : json.at("growing_queues").items()) load.growing.emplace_back(queue.key(), queue.value());
   return load;

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "run_file/json_text.h"
-#include "run_file/output_aliases.h"
 #include "text/safe_text.h"
 
 namespace orrery {
@@ -26,7 +25,7 @@ std::string event_json(const run_file::RunFile& run, const run_file::Event& even
     append(text);
   }
   if (!event.details.empty()) json += R"(,"details":)" + event.details_json();
-  return with_key_aliases(terminal_text(json + "}"));
+  return terminal_text(json + "}");
 }
 
 }  // namespace orrery

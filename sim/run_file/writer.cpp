@@ -18,7 +18,6 @@
 #include "run_file/format.h"
 #include "run_file/journal_mode.h"
 #include "run_file/json_text.h"
-#include "run_file/output_aliases.h"
 #include "run_file/portion_rows.h"
 #include "run_file/run_rows.h"
 #include "run_file/sqlite.h"
@@ -49,7 +48,6 @@ class Writer::Impl {
         fmt::format("PRAGMA page_size = {}; PRAGMA synchronous = OFF; PRAGMA application_id = {}; BEGIN;",
                     kPageSize, kApplicationId) +
         schema_sql(form));
-    add_column_aliases(database_);
     meta_.emplace(database_, "INSERT OR REPLACE INTO meta VALUES (?,?)");
     write_scenario(seed);
     database_.execute("COMMIT");

@@ -6,12 +6,14 @@
 
 #include "core/check.h"
 #include "core/value_text.h"
+#include "scenario/migration/old_names.h"
 
 namespace orrery {
 namespace {
 
 constexpr std::size_t kLineShown = 160;     // bytes of a source line that a message shows
 constexpr std::size_t kFindingsKept = 500;  // nobody reads more of one load
+constexpr std::string_view kNameLetters = "abcdefghijklmnopqrstuvwxyz_-";
 
 bool continues_character(char byte) { return (static_cast<unsigned char>(byte) & 0xC0) == 0x80; }
 
@@ -189,10 +191,19 @@ Place Reporter::place_within(Place begin, std::string_view text, std::size_t off
   if (rest.starts_with('>') || rest.starts_with('|')) rest.remove_prefix(std::min(rest.find('\n'), rest.size()));
   if (rest.starts_with('"') || rest.starts_with('\'')) rest.remove_prefix(1);
   const auto is_space = [](char c) { return c == ' ' || c == '\n' || c == '\r' || c == '\t'; };
-  auto to_pass = std::count_if(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(offset),
-                               [&](char c) { return !is_space(c); });
-  for (; !rest.empty() && (to_pass > 0 || is_space(rest.front())); rest.remove_prefix(1))
-    if (!is_space(rest.front())) --to_pass;
+  const auto skip_spaces = [&] {
+    while (!rest.empty() && is_space(rest.front())) rest.remove_prefix(1);
+  };
+  // The migration may have replaced an old name in `text`, so each word that differs is looked up.
+  for (std::size_t at = 0; at < offset;) {
+    skip_spaces();
+    const std::size_t end = std::min(text.find_first_not_of(kNameLetters, at), offset);
+    const std::string_view word = text.substr(at, std::max<std::size_t>(end - at, 1));
+    const std::size_t old_length = rest.starts_with(word) ? 0 : migration::old_spelling_length(word, rest);
+    if (!is_space(word.front())) rest.remove_prefix(std::min(old_length > 0 ? old_length : word.size(), rest.size()));
+    at += word.size();
+  }
+  skip_spaces();
   const std::string_view before = source.substr(0, static_cast<std::size_t>(rest.data() - source.data()));
   const std::size_t line_end = before.rfind('\n');
   return {begin.source, static_cast<int>(std::count(before.begin(), before.end(), '\n')) + 1,
@@ -226,6 +237,7 @@ std::string_view synonym_among(std::string_view text, const std::vector<std::str
 }
 
 std::string_view name_meant(std::string_view text, const std::vector<std::string_view>& candidates) {
+  if (const std::string_view now = migration::replacement_among(text, candidates).name; !now.empty()) return now;
   const std::string nearest = nearest_name(text, candidates);
   if (!nearest.empty()) return *std::find(candidates.begin(), candidates.end(), nearest);
   if (const std::string_view synonym = synonym_among(text, candidates); !synonym.empty()) return synonym;
@@ -238,6 +250,9 @@ std::string_view name_meant(std::string_view text, const std::vector<std::string
 }
 
 std::string did_you_mean(std::string_view text, const std::vector<std::string_view>& candidates) {
+  if (std::string note = migration::replacement_among(text, candidates).note; !note.empty()) return note;
+  for (const auto kind : {migration::NameKind::event, migration::NameKind::fault, migration::NameKind::invariant})
+    if (migration::find_rename(kind, text) != nullptr) return migration::renaming_note(text);
   const std::string_view nearest = name_meant(text, candidates);
   return nearest.empty() ? std::string() : fmt::format("did you mean '{}'?", nearest);
 }

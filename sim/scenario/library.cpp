@@ -9,7 +9,6 @@
 
 #include "core/value_text.h"
 #include "input/installation.h"
-#include "patterns/aliases.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 
@@ -138,7 +137,7 @@ tl::expected<FoundScenario, Diagnostic> find_scenario(std::string_view path_or_n
     return FoundScenario{path, path};
   }
   for (const File& file : files)
-    if (file.name == declared_name(NameCategory::scenario, name)) return FoundScenario{file.path.string(), file.name};
+    if (file.name == name) return FoundScenario{file.path.string(), file.name};
 
   Diagnostic diagnostic;
   diagnostic.file = path;

@@ -24,6 +24,7 @@
 #include "scenario/language/several_values.h"
 #include "scenario/language/stored_settings.h"
 #include "scenario/library.h"
+#include "scenario/migration/migration.h"
 #include "scenario/read_choices.h"
 #include "scenario/read_scenario.h"
 #include "scenario/stored_text.h"
@@ -80,7 +81,7 @@ class Loader {
     if (!root_) return failed();
     if (!root_->is_map()) {
       reporter_.error(root_->place,
-                      fmt::format("a scenario is a map of keys such as 'orrery: 1', found {}", found_text(*root_)));
+                      fmt::format("a scenario is a map of keys such as 'orrery: 2', found {}", found_text(*root_)));
       return failed();
     }
     if (!is_our_version(*root_, reporter_)) return failed();
@@ -113,7 +114,7 @@ class Loader {
     for (const ReadVariant& variant : variants) {
       YamlNode root = *root_;
       apply_variant(load, root, variant);
-      resolve_aliases(load, root);
+      translate_manifests(load, root);
       text += variant.variant.id + "\n";
       for (const std::string_view key :
            {"run_for", "warm_up", "network", "call_defaults", "system", "faults", "nemesis", "expect", "accept"})
@@ -252,7 +253,7 @@ class Loader {
     for (const Override& one : overrides_) change_setting(load, root, one);
     erase_removed_settings(load, root);
     if (variant != nullptr || !overrides_.empty()) drop_lost_knobs(root, file);
-    resolve_aliases(load, root);
+    translate_manifests(load, root);
     apply_call_defaults(load, root);
     std::vector<Caveat> caveats = apply_presets(load, root);
     derive_settings(root);
@@ -356,7 +357,8 @@ tl::expected<Scenario, Diagnostics> load_scenario_text(const ScenarioText& text,
 std::vector<Place> idle_places(const ScenarioText& source) {
   Reporter reporter;
   reporter.add_source(source.shown_name, source.text);
-  const std::optional<YamlNode> root = parse_yaml(source.text, reporter);
+  std::optional<YamlNode> root = parse_yaml(source.text, reporter);
+  if (root) migration::migrate(*root);
   const LoadOptions options;
   Loader loader(source, root, std::move(reporter), options);
   return loader.load(false) ? std::vector<Place>() : loader.idle_places();
@@ -365,6 +367,10 @@ std::vector<Place> idle_places(const ScenarioText& source) {
 ParsedScenario::ParsedScenario(const ScenarioText& text) : text_(text) {
   reporter_.add_source(text_.shown_name, text_.text);
   root_ = parse_yaml(text_.text, reporter_);
+  if (!root_ || !migration::is_format_1(*root_)) return;
+  // Messages refer to the text as it was given, but whatever reads Scenario::source needs the current names.
+  migration::migrate(*root_);
+  text_.text = migration::editable_text(text_.text);
 }
 
 tl::expected<Scenario, Diagnostics> ParsedScenario::load(const LoadOptions& options) const {

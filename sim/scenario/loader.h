@@ -49,10 +49,10 @@ class ParsedScenario {
   tl::expected<Scenario, Diagnostics> load(const LoadOptions& options = {}) const;
   // Every variant, in their order. Where there is none, or `options` names one, that one alone.
   tl::expected<std::vector<Scenario>, Diagnostics> load_each(const LoadOptions& options = {}) const;
-  // The path of a setting with aliases replaced by declared names.
+  // The path of a setting with a manifest's names replaced by the declared ones.
   std::string declared_path(std::string_view path) const;
-  // Equal for two texts that differ only in prose, comments, knobs and aliases, and so give the same runs and verdicts.
-  // Empty if the text is not valid YAML.
+  // Equal for two texts that differ only in prose, comments, knobs and spelling, and so give the same runs and
+  // verdicts. Empty if the text is not valid YAML.
   std::string definition() const;
   // From now on it has no knobs.
   void drop_knobs();

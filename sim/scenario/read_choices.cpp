@@ -7,9 +7,9 @@
 
 #include "core/value_text.h"
 #include "input/data_files.h"
-#include "patterns/aliases.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/apply_presets.h"
+#include "scenario/migration/old_names.h"
 #include "scenario/picture_name.h"
 #include "services/calls/breaker/counting_breaker.h"
 
@@ -233,7 +233,9 @@ Show read_show(LoadContext& load, const Fields& scenario, const std::vector<Grou
   const Fields fields(load, *given, language::show, "show", scenario.place_of("show"));
   if (!fields.is_map()) return {};
   std::vector<std::string> events = texts(fields.words("slow_motion"));
-  for (std::string& event : events) event = declared_name(NameCategory::event, event);
+  for (const auto& [event, place] : fields.words("slow_motion"))
+    if (migration::find_rename(migration::NameKind::event, event) != nullptr)
+      load.reporter.error(place, "show.slow_motion: " + migration::renaming_note(event));
   const std::string picture = fields.value<std::string>("picture").value_or("");
   if (!load.reporter.has_errors())
     if (const std::string missing = missing_for_picture(panel_id(diagram_id(picture)), groups); !missing.empty())

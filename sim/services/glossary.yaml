@@ -242,10 +242,10 @@
     The time a request waits for a free worker.
   synonyms: [queuing delay, waiting time]
   see: [waited]
-- term: utilisation
+- term: utilization
   definition: >-
     The fraction of time that workers are busy: arrival rate times mean service time, divided by the number of workers.
-  synonyms: [utilization, traffic intensity]
+  synonyms: [traffic intensity]
   related: [utilised, saturated]
 - term: queueing theory
   definition: >-
@@ -344,18 +344,18 @@
   definition: >-
     The resource that saturates first and so limits the throughput of the whole system.
   related: [busiest]
-  see: [utilisation, link_utilisation, hot spot]
+  see: [utilization, link_utilization, hot spot]
 - term: processor sharing
   definition: >-
     A model of a processor in which all running jobs advance at the same rate. With twice as many jobs as cores, each
     takes twice as long.
-  see: [cpu_usage, cpu_utilisation, CPU limit]
+  see: [cpu_usage, cpu_utilization, CPU limit]
 - term: CPU limit
   definition: >-
     The CPU time that an instance may use in each period, written as a number of cores. In Kubernetes, 500m (millicores)
     allows 50 ms in every 100 ms.
   synonyms: [CPU quota, CFS quota]
-  see: [CPU throttling, cpu_utilisation]
+  see: [CPU throttling, cpu_utilization]
 - term: autoscaling
   definition: >-
     Adding and removing instances to keep a metric, such as CPU use or consumer lag, near a target.
@@ -387,7 +387,7 @@
   definition: >-
     The state of a network link that is offered as much data as it can carry, or more, so that messages queue for it.
   synonyms: [saturated link]
-  see: [link_utilisation, link_queueing_delay, link_drops]
+  see: [link_utilization, link_queueing_delay, link_drops]
 - term: stateless service
   definition: >-
     A service that stores no data between requests, so any instance can handle any request.

@@ -15,6 +15,7 @@
 #include "editing/setting_field.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/migration/migration.h"
 #include "web/handlers.h"
 
 namespace orrery::web {
@@ -120,11 +121,12 @@ Scenario scenario_of(const Json& request) {
 
 Json on_read(const Json& request) { return {{"text", text_of(request).text}}; }
 
-// If the text is a changed example, the answer is about its own `text`, which the page then takes over.
+// If the text is a changed example or has old names, the answer is about its own `text`, which the page then takes
+// over.
 Json on_check(const Json& given) {
   Json request = given;
   const ScenarioText source = text_of(given);
-  const std::string edited = gui::withOriginalSetAside(source);
+  const std::string edited = migration::editable_text(gui::withOriginalSetAside(source));
   if (edited != source.text) request["text"] = edited;
   const auto scenario = load(request);
   if (!scenario) return {{"problems", problems_json(scenario.error())}};

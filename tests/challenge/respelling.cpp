@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "patterns/aliases.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/document/yaml_nodes.h"
@@ -64,7 +63,7 @@ class Respeller {
     for (int i = 0; i < 8; ++i) write_out_a_default();
     for (int i = 0; i < 4; ++i) leave_out_a_setting();
     if (is_chosen()) share_a_timeout();
-    for (YamlEntry& group : tree_.find("system")->value.entries) use_aliases(group.value);
+    for (YamlEntry& group : tree_.find("system")->value.entries) use_manifest_names(group.value);
     // Some kinds refuse a default in another spelling where the setting does not apply.
     const YamlNode valid = tree_;
     do {
@@ -125,16 +124,7 @@ class Respeller {
     take_if_equal(tried);
   }
 
-  void use_aliases(YamlNode& group) {
-    for (const Alias& alias : aliases()) {
-      if (alias.category != NameCategory::setting || alias.scope != text_at(group, "kind")) continue;
-      const YamlPath keys = keys_from_path(alias.declared);
-      YamlNode* map = parent_of(group, keys);
-      if (YamlEntry* entry = map != nullptr ? map->find(keys.back()) : nullptr) {
-        entry->key = keys_from_path(alias.spelling).back();
-        entry->value.text = alias.from_declared(entry->value.text);
-      }
-    }
+  void use_manifest_names(YamlNode& group) {
     YamlEntry* deployment = group.find("deployment");
     if (deployment == nullptr) return;
     for (YamlEntry& entry : deployment->value.entries)

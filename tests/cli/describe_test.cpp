@@ -191,11 +191,11 @@ TEST_CASE("a term and its scenario refer to each other") {
   CHECK(has(scenario.substr(scenario.find("\nTerms")), "dead-letter queue"));
 }
 
-TEST_CASE("a kind lists its main settings first, with their aliases") {
+TEST_CASE("a kind lists its main settings first") {
   const std::string page = folded(orrery_command({"describe", "kind:broker"}).out);
   REQUIRE(has(page, "Other settings"));
-  CHECK(page.find("Main settings") < page.find("(alias: copies)"));
-  CHECK(page.find("(alias: copies)") < page.find("Other settings"));
+  CHECK(page.find("Main settings") < page.find(" replication_factor "));
+  CHECK(page.find(" replication_factor ") < page.find("Other settings"));
 }
 
 TEST_CASE("a section is attributed to the right type of file") {

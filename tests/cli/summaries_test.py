@@ -30,7 +30,7 @@ system:
   db: { kind: service, data: key-value }
   search: { kind: service, data: key-value }
 faults: [{ id: outage, at: 3s, kill: search-1, for: 4s }]
-expect: [{ metric: utilisation, of: api, at_most: 80% }]
+expect: [{ metric: utilization, of: api, at_most: 80% }]
 """
 FAILOVER = """orrery: 1
 title: A failover of a database
@@ -214,10 +214,10 @@ class Gate(ProgramTest):
 
     def test_violations_come_first(self):
         printed, page, junit = self.gate(codes=(1,))
-        opening = r"[^<]*violated in 3 of 3 runs: [^<]*nothing-lost"
+        opening = r"[^<]*violated in 3 of 3 runs: [^<]*no-lost-writes"
         self.assertRegex(printed, f"^{opening}")
         self.assertRegex(page, f'</h1>\n<p class="quiet">.*</p>\n<p class="lead off">{opening}')
-        self.assertIn("nothing-lost", junit.find(".//failure").get("message"))
+        self.assertIn("no-lost-writes", junit.find(".//failure").get("message"))
 
     def test_a_sound_design_has_no_such_opening(self):
         printed, page, junit = self.gate("--set=system.db.commit=synchronous")

@@ -1,16 +1,9 @@
-orrery_tests(compatibility SOURCES alias_table_test.cpp LINKS orrery_scenario)
-
-# The command line with an alias of every category. Its table replaces the library's when the program is linked.
-add_executable(orrery_aliased sample_aliases.cpp)
-target_link_libraries(orrery_aliased PRIVATE orrery_tools_main)
-orrery_compile(orrery_aliased cold)
-
-set(programs ORRERY_ALIASED=$<TARGET_FILE:orrery_aliased>)
+set(programs)
 if(ORRERY_GUI)
   list(APPEND programs ORRERY_WINDOW=$<TARGET_FILE:orrery_window>)
   orrery_tests_need(orrery_window)
 endif()
-foreach(name aliases challenges names presets results run_files scenarios version)
+foreach(name challenges names presets results run_files scenarios version)
   orrery_python_test("compatibility: ${name}" ${name}_test.py ENVIRONMENT ${programs})
 endforeach()
 # The other folders that the releases have. scenarios_test.py checks that none is missing.

@@ -8,7 +8,7 @@ from batch_harness import BatchTest
 
 QUEUE = """orrery: 1
 title: M/M/c
-result: "{utilisation of server} {mean_queue_length of server} {mean server_latency of server} {p99 latency of user}"
+result: "{utilization of server} {mean_queue_length of server} {mean server_latency of server} {p99 latency of user}"
 run_for: %ds
 network: { latency: 0ns }
 system:
@@ -55,9 +55,9 @@ class CapacityTest(BatchTest):
             servers = rng.randint(1, 6)
             rate = round(servers * SERVICE_RATE * rng.uniform(0.4, 0.75))
             run = self.json("run", self.queue(60_000 // rate, rate, servers), "--seed", seed)["runs"][0]
-            utilisation, waiting, latency, _ = (told["figure"] for told in run["told"])
+            utilization, waiting, latency, _ = (told["figure"] for told in run["told"])
             with self.subTest(servers=servers, rate=rate):
-                self.assertAlmostEqual(utilisation, rate / servers / SERVICE_RATE, delta=0.015)
+                self.assertAlmostEqual(utilization, rate / servers / SERVICE_RATE, delta=0.015)
                 self.assertAlmostEqual(waiting / rate / (mean_response(servers, rate) - 0.01), 1, delta=0.2)
                 self.assertAlmostEqual(latency / 1e9 / mean_response(servers, rate), 1, delta=0.06)
                 self.assertEqual((run["load"]["busiest"], run["load"]["growing_queues"]), ("server", {}))

@@ -15,7 +15,7 @@ namespace {
 // A new metric either declares Caption::better, or joins the group that says why it cannot.
 constexpr std::string_view kWithoutDirection[] = {
     // An amount of work or traffic. More can mean more service or more waste.
-    "arrival_rate bytes_delivered call_attempts calls changes_relayed changes_shown copies data_acknowledged "
+    "arrival_rate bytes_delivered call_attempts calls changes_relayed changes_applied copies data_acknowledged "
     "downstream_requests effects events_handled events_stored filtered_messages handled messages_delivered "
     "offered_load operations requests snapshots timers_fired upstream_requests",
     // A protection or a repair at work. That is good during a fault, and bad without one.
@@ -24,7 +24,7 @@ constexpr std::string_view kWithoutDirection[] = {
     "requests_denied retries_over_budget rollbacks sagas_undone shed_by_breaker shed_by_bulkhead shed_by_rate_limit "
     "shed_by_throttle standby_promotions trips",
     // The use of a resource. Too little wastes it, and too much leaves no reserve.
-    "cpu_usage cpu_utilisation instances link_utilisation max_instances mean_busy_workers utilisation",
+    "cpu_usage cpu_utilization instances link_utilization max_instances mean_busy_workers utilization",
     // A description of the run, or a figure whose meaning depends on the question.
     "answer_noise data_unacknowledged data_unknown new_share time_to_EVENT written_key_share",
 };
@@ -47,7 +47,7 @@ TEST_CASE("a measure has the direction of its metric, and a quotient that of its
   CHECK(sign("hit_rate of cache") == 1);
   CHECK(sign("p99 server_latency of api during 1s..2s") == -1);
   CHECK(sign("data_lost of db") == -1);
-  CHECK(sign("utilisation of latency") == 0);
+  CHECK(sign("utilization of latency") == 0);
   CHECK(sign("retries of user per goodput of user") == -1);
   CHECK(sign("requests of db per goodput of user") == 0);
 }

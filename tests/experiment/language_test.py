@@ -65,7 +65,7 @@ def random_condition(draw):
     metric, group, unit, top = draw.choice([
         ("latency", "user", "ms", 30), ("server_latency", "api", "ms", 40), ("success_rate", "user", "%", 100),
         ("operations", "user", "", 100), ("throughput", "user", "/s", 60), ("max_queue_length", "api", "", 8),
-        ("attempts_per_operation", "user", "", 2), ("utilisation", "api", "%", 30)])
+        ("attempts_per_operation", "user", "", 2), ("utilization", "api", "%", 30)])
     condition = {"metric": metric}
     words = draw.choice([metric, metric.replace("_", " ")])
     if unit == "ms":
@@ -148,11 +148,11 @@ class Invariants(LanguageTest):
 
     def test_a_gate_fails_if_a_run_violates_an_invariant_of_its_target(self):
         for target, name in (("{ invariants: all }", "all invariants hold"), ("invariants hold", "all invariants hold"),
-                             ("{ invariants: nothing-lost }", "nothing-lost holds"),
-                             ("nothing-lost holds", "nothing-lost holds")):
+                             ("{ invariants: no-lost-writes }", "no-lost-writes holds"),
+                             ("no-lost-writes holds", "no-lost-writes holds")):
             gate = ("--target", target, "--require-target", "--junit", "r.xml")
             self.batch("store.yaml", *gate, codes=(1,))
-            self.assertIn((f"target: {name}", "nothing-lost is violated in 2 of 2 runs"), self.failures())
+            self.assertIn((f"target: {name}", "no-lost-writes is violated in 2 of 2 runs"), self.failures())
             self.batch("store.yaml", *gate, "--set", "system.db.commit=synchronous")
             self.assertEqual(self.failures(), [])
 
@@ -169,10 +169,10 @@ class Invariants(LanguageTest):
         self.batch("store.yaml", seeds=2)
         reused = self.batch("store.yaml", "--target", "invariants hold", "--require-target", seeds=2, codes=(1,))
         self.assertNotIn("not reused", reused.stderr)
-        self.assertIn("nothing-lost", self.orrery("rerun", "r", "--seed", 2, codes=(1,)).stdout)
+        self.assertIn("no-lost-writes", self.orrery("rerun", "r", "--seed", 2, codes=(1,)).stdout)
 
     def test_a_violation_that_the_scenario_expects_misses_the_target(self):
-        self.write("shown.yaml", STORE + "expect:\n  - nothing-lost is violated\n")
+        self.write("shown.yaml", STORE + "expect:\n  - no-lost-writes is violated\n")
         self.orrery("run", "shown.yaml")
         self.batch("shown.yaml", "--target", "invariants hold", "--require-target", codes=(1,))
 
@@ -185,15 +185,15 @@ class Invariants(LanguageTest):
         self.batch("store.yaml", "--vary", "system.db.failover.after=1s to 4s by 1s", "--find", "smallest",
                    "--target", "invariants hold", "--require-target")
         self.assertEqual(self.column("limits", "level"), ["3s"])
-        self.write("shown.yaml", STORE + "expect:\n  - nothing-lost is violated\n")
+        self.write("shown.yaml", STORE + "expect:\n  - no-lost-writes is violated\n")
         tuning = ("shown.yaml", "--vary", COMMITS, "--minimise", "p50 latency of user", "--budget", 20)
         for target, winner in (((), "asynchronous"), (("--target", "invariants hold"), "synchronous")):
             self.batch(*tuning, *target)
             self.assertEqual(self.column("finalists", "level")[0], winner)
 
     def test_what_cannot_be_judged_is_refused(self):
-        for target, error in (("nothing-lots holds", "did you mean 'nothing-lost'"),
-                              ("nothing-lost is violated", "only require that invariants hold"),
+        for target, error in (("no-lost-wrotes holds", "did you mean 'no-lost-writes'"),
+                              ("no-lost-writes is violated", "only require that invariants hold"),
                               ("{ invariants: all, of: db }", "'of' cannot be used")):
             self.assertRegex(self.refusal("--target", target, what="store.yaml"), f"^--target: error: .*{error}")
 

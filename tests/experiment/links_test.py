@@ -40,7 +40,7 @@ class LinksTest(BatchTest):
 
     def test_utilisation_is_the_offered_load_at_every_size(self):
         for rate, size in (40, "10kB"), (4, "100kB"):
-            figures = (f"link_utilisation{of} during 1s..9s"
+            figures = (f"link_utilization{of} during 1s..9s"
                        for of in ("", " of office -> cloud", " of cloud -> office", " of user-1 -> office"))
             self.check(self.office(*figures, arrivals=f"constant rate={rate}/s", size=size), [0.4, 0.4, rate / 1000, 0])
 
@@ -52,7 +52,7 @@ class LinksTest(BatchTest):
 
     def test_a_bandwidth_fault_is_a_link(self):
         for target, name in ("user -> api", "user-1 -> api-1"), ("zone office", "zone office -> outside office"):
-            file = self.office(*(f"link_utilisation of {name} during {span}" for span in ("0s..2s", "2s..10s")),
+            file = self.office(*(f"link_utilization of {name} during {span}" for span in ("0s..2s", "2s..10s")),
                                more="faults: [{ every: 2s, for: 1s, bandwidth: %s, limit: 500kB/s }]" % target)
             self.check(file, [0, 0.4], delta=0.02)
 
@@ -70,7 +70,7 @@ class LinksTest(BatchTest):
 
     def test_the_links_of_a_platform_file_have_their_ids(self):
         self.use_platform()
-        text = self.read("q.yaml").decode() + "expect: [{ metric: link_utilisation, of: %s, at_least: 0.001%% }]"
+        text = self.read("q.yaml").decode() + "expect: [{ metric: link_utilization, of: %s, at_least: 0.001%% }]"
         self.orrery("run", self.write("q.yaml", text % "wire"))
         error = self.orrery("run", self.write("q.yaml", text % "wired"), codes=[2]).stderr
         self.assertIn("q.yaml:9:42: error: there is no link 'wired'", error)
@@ -82,14 +82,14 @@ class LinksTest(BatchTest):
         self.assertNotIn("link", self.json("run", file, "--set", "system.api.service_time=12ms")["runs"][0]["load"])
         load = self.json("run", file)["runs"][0]["load"]
         self.assertEqual((load["busiest"], load["link"]), ("api", "office -> cloud"))
-        self.assertAlmostEqual(load["link_utilisation"], 0.6, delta=0.002)
+        self.assertAlmostEqual(load["link_utilization"], 0.6, delta=0.002)
         done = self.orrery("run", self.office(arrivals="constant rate=120/s"), "--metrics", codes=(1,))
         self.assertRegex(done.stdout, r"link office -> cloud is the bottleneck, 99\.9+% utilised")
 
     def test_a_batch_names_the_link_that_saturates(self):
         self.office()
         text = self.batch("--vary", "system.user.arrivals.rate=20/s,120/s", "--measure",
-                          "link_utilisation of office -> cloud every 2s", "--target",
+                          "link_utilization of office -> cloud every 2s", "--target",
                           "{ metric: link_queueing_delay, stat: p99, of: office -> cloud, at_most: 50ms }").stdout
         self.assertIn("link office -> cloud saturates first", " ".join(text.split()))
         self.assertIn("api, 2% utilised", self.read("r/report.html").decode())

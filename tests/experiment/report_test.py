@@ -16,7 +16,7 @@ system:
 """
 SHARDS = """orrery: 1
 title: Shards
-result: "{moved_share of directory}"
+result: "{moved_fraction of directory}"
 run_for: 2s
 system:
   shard: { kind: shard, count: 4, directory: directory }

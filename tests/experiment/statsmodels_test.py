@@ -17,7 +17,7 @@ SETTINGS = {"system.user.arrivals.rate": ["60/s", "80/s", "100/s", "130/s"],
             "system.server.workers": ["1", "2", "3"],
             "system.server.service_time.mean": ["6ms", "7ms", "10ms", "12ms"],
             "system.server.count": ["1", "2"]}
-MEASURES = ["mean latency of user", "p90 latency of user", "utilisation of server"]
+MEASURES = ["mean latency of user", "p90 latency of user", "utilization of server"]
 
 
 def jackknife(values: pd.Series) -> pd.Series:

@@ -77,7 +77,7 @@ class SteadyTest(BatchTest):
         self.assertEqual(sum(warm), cold[0])
 
     def test_the_bottleneck_excludes_the_warm_up(self) -> None:
-        self.write("q.yaml", OFFICE % ("{link_utilisation}", "constant rate=95/s", "10kB") +
+        self.write("q.yaml", OFFICE % ("{link_utilization}", "constant rate=95/s", "10kB") +
                    "warm_up: 5s\nfaults: [{ at: 0s, crash: user, for: 4s }]")
         self.assertIn("link office -> cloud is the bottleneck, 95%", self.orrery("run", "q.yaml", "--metrics").stdout)
 

@@ -33,7 +33,7 @@ COUNTS = {
     rf"{COUNT} messages? for {NAME} lost": ["data_lost"],
     rf"{NAME} has (lost|missed) {COUNT} ": ["data_lost", "lost_messages"],
     rf"{COUNT} (side effects? repeated|\w+ (applied|processed) again) by {NAME}": ["data_duplicated"],
-    rf"{NAME} has (processed|handled) {COUNT} (duplicate|events? again)": ["handled_again", "events_handled_again"],
+    rf"{NAME} has (processed|handled) {COUNT} (duplicate|events? again)": ["reprocessed", "events_handled_again"],
     rf"{COUNT} keys? left with a wrong value in {NAME}": ["data_differing"],
 }
 

@@ -22,7 +22,7 @@ def call(draw, latency):
     return policies
 
 
-def steady_system(seed, utilisation=(0.1, 0.5)):
+def steady_system(seed, utilization=(0.1, 0.5)):
     """A tree of services with spare capacity, and one or two clients."""
     draw = random.Random(seed)
     names = ["api", "cart", "stock", "prices", "tax"][:draw.randint(1, 5)]
@@ -35,7 +35,7 @@ def steady_system(seed, utilisation=(0.1, 0.5)):
         latencies[name] = own + sum(latencies[one] for one in called)
         busy = sum(rates.values()) * latencies[name] / 1000 / count
         system[name] = {"kind": "service", "count": count, "service_time": service_time(draw, own),
-                        "workers": math.ceil(busy / draw.uniform(*utilisation))}
+                        "workers": math.ceil(busy / draw.uniform(*utilization))}
         if called:
             system[name]["calls"] = {one: call(draw, latencies[one]) for one in called}
     for client, rate in rates.items():

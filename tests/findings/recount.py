@@ -20,7 +20,8 @@ SECOND = 10**9
 UNITS = {"ns": 1, "µs": 10**3, "ms": 10**6, "s": SECOND, "min": 60 * SECOND, "h": 3600 * SECOND}
 LENGTH = r"([\d.,]+) ?(ns|µs|ms|s|min|h)\b"
 # The clues that can name a timeout as the cause of their event.
-TIMED_CLUES = ("taken_back", "partition_led", "member_evicted", "leadership_acquired", "standby_promoted", "promoted")
+TIMED_CLUES = ("message_requeued", "partition_led", "member_evicted", "leadership_acquired", "standby_promoted",
+               "promoted")
 
 # A crash of its client ends an operation without a failure.
 REQUESTS = """

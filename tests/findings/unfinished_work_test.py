@@ -119,7 +119,7 @@ class UnfinishedWork(ProgramTest):
                     trace = f"{verb}-{reset_after}.orrery"
                     self.orrery("run", file, "--set", "system.worker.ack_deadline=15s", "--trace", trace)
                     [[last]] = self.sql(trace, "SELECT max(seconds) FROM log "
-                                               "WHERE name = 'handed_out' AND peer = 'worker-2'")
+                                               "WHERE name = 'message_delivered' AND peer = 'worker-2'")
                     self.assertTrue(10 < last <= 10.5 + reset_after, last)
 
     @suite.sampled

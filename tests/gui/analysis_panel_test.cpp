@@ -195,7 +195,7 @@ TEST_CASE("a found failure opens as a copy at its violation, with the causal cha
 
   const RunSession& session = one.window.room()->session();
   const RunResult result = session.file().result().value_or(RunResult());
-  const auto violated = std::ranges::find(result.invariants, "view-is-fold", &InvariantFinding::name);
+  const auto violated = std::ranges::find(result.invariants, "view-matches-source", &InvariantFinding::name);
   REQUIRE(violated != result.invariants.end());
   REQUIRE_FALSE(violated->breaches.empty());
   CHECK(session.event() == violated->breaches.front().record);

@@ -1,4 +1,4 @@
-// The window with aliases and with runs recorded by other versions.
+// The window with texts of format 1 and with runs recorded by other versions.
 #include "editing/knob_values.h"
 #include "gui/patience.h"
 #include "gui/run_files.h"
@@ -9,13 +9,13 @@
 namespace orrery::gui {
 namespace {
 
-TEST_CASE("a knob converts between its own spelling of a setting and the file's") {
-  const std::string text = "system:\n  store: { kind: event-store, delivery: { retries: 2 } }\n";
+TEST_CASE("a knob reads and edits a text of format 1 that has an old name") {
+  const std::string text = "orrery: 1\nsystem:\n  store: { kind: event-store, delivery: { retries: 2 } }  # mine\n";
   Knob knob;
   knob.path = "system.store.delivery.max_attempts";
   CHECK(knobValues(text, {knob}, "", {}).value_or(std::vector<KnobValue>()).at(0).value == "3");
   CHECK(withSetting(text, "", knob.path, "6").value_or("") ==
-        "system:\n  store: { kind: event-store, delivery: { retries: 5 } }\n");
+        "orrery: 2\nsystem:\n  store: { kind: event-store, delivery: { max_attempts: 6 } }  # mine\n");
 }
 
 TEST_CASE("branching from a stored run that is not reproduced names both versions") {

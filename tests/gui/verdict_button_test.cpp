@@ -36,14 +36,14 @@ system:
   user: { kind: client, mix: { put: 100% }, arrivals: constant rate=50/s, calls: { store: { timeout: 100ms } } }
   store: { kind: service, data: key-value }
 faults: [{ at: 1s, crash: store, disk: lose, for: 10ms }]
-expect: [{ invariants: nothing-lost }]
+expect: [{ invariants: no-lost-writes }]
 )";
   const test::MadeRun run(path);
   const auto session = run.session();
   const ExpectationLine line = expectationsOf(*session, run_file::scenario_of(session->file())).lines.at(0);
   CHECK(line.claim == "invariant “no lost writes”");
   CHECK(line.verdict == Verdict::failed);
-  CHECK_THAT(line.figure, !Catch::Contains("nothing-lost"));
+  CHECK_THAT(line.figure, !Catch::Contains("no-lost-writes"));
   CHECK(expectationsOf(*session, run_file::scenario_of(session->file())).acceptLine == "accept: [lost writes at store]");
 }
 

@@ -121,7 +121,7 @@ std::string scenario_text(std::uint64_t seed) {
       "expect:\n",
       seed, servers(swarm, transport), clients(swarm), nemesis(swarm));
   for (const char* invariant : {"election-safety", "one-vote-per-term", "log-matching", "leader-completeness",
-                                "state-machine-safety", "exactly-once", "linearizability", "nothing-lost"})
+                                "state-machine-safety", "exactly-once", "linearizability", "no-lost-writes"})
     text += fmt::format("  - {{ invariants: {} }}\n", invariant);
   // These two count from the last fault, and know nothing of the time that a stream takes to come back.
   if (transport == "datagram")

@@ -227,7 +227,7 @@ class Simulation:
         return {"data": data}
 
 
-def random_system(rng: random.Random, rate: float, utilisation: tuple[float, float]) -> list[Service]:
+def random_system(rng: random.Random, rate: float, utilization: tuple[float, float]) -> list[Service]:
     """Returns a tree of five services, with its root first."""
     services = [Service(name, 0.005 * 20 ** rng.random(), rng.choice(["steady", "exponential", "lognormal", "bimodal"]),
                         instances=rng.choice([1, 1, 2, 3]), error_rate=rng.choice([0, 0, 0.03, 0.1]),
@@ -247,7 +247,7 @@ def random_system(rng: random.Random, rate: float, utilisation: tuple[float, flo
     for caller in services:
         for service in caller.callees:
             latencies = pilot.latencies[service.name]
-            size, choice = sum(latencies) * rate / 100 / rng.uniform(*utilisation), rng.random()
+            size, choice = sum(latencies) * rate / 100 / rng.uniform(*utilization), rng.random()
             if choice < 0.35:
                 service.workers, service.waits_in_span = math.ceil(size / service.instances), rng.random() < 0.5
             elif choice < 0.5:

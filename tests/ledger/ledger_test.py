@@ -68,9 +68,9 @@ class LedgerTest(ProgramTest):
     def test_the_verdict_follows_what_the_scenario_expects(self):
         every = "{ invariants: all }"
         for code, words, *expect in (
-                (1, "failed", "{ invariants: nothing-lost }"),
+                (1, "failed", "{ invariants: no-lost-writes }"),
                 (1, "failed", every, "{ metric: commits_lost, of: db, at_most: 5 }"),
-                (0, "accepted lost writes at db", every, "{ invariants: nothing-lost, is: violated }"),
+                (0, "accepted lost writes at db", every, "{ invariants: no-lost-writes, is: violated }"),
                 (0, "accepted lost writes at db", every, "{ metric: commits_lost, of: db, at_most: 30 }"),
                 (0, "accepted lost writes at db", every, "{ metric: data_lost, of: db, is: 24 }"),
                 (1, "failed", "{ metric: success_rate, of: user, at_least: 1% }")):
@@ -161,7 +161,7 @@ class LedgerTest(ProgramTest):
         for broker, code in (("topic", 1), ("broker", 0)):
             system = {"shop": SHOP, "bus": f"{{ kind: {broker} }}", "page": "{ kind: read-model, subscribes_to: bus }"}
             file = self.scenario(system, ["{ at: 3s, crash: page, disk: lose, for: 100ms }"],
-                                 ["{ invariants: nothing-lost }"])
+                                 ["{ invariants: no-lost-writes }"])
             page = self.accounts(file, code)["page"]
             self.assertEqual((page["lost"] > 50, page["duplicated"]), (code == 1, 0))
 
@@ -185,8 +185,8 @@ class LedgerTest(ProgramTest):
                   "db": "{ kind: database, count: 3, failover: { after: 1s } }"}
         text = self.orrery("fuzz", self.scenario(system, expect=()), "--runs", "100", "--out", "found",
                            codes=(1,)).stdout
-        self.assertIn("nothing-lost", text)
-        for example in self.folder.glob("found/*nothing-lost*.yaml"):
+        self.assertIn("no-lost-writes", text)
+        for example in self.folder.glob("found/*no-lost-writes*.yaml"):
             return self.assertGreater(self.accounts(example, 1)["db"]["lost"], 0)
         self.fail(text)
 

@@ -95,8 +95,8 @@ class AnswersNoAudit final : public Service {
 
 TEST_CASE("the ledger catches a store that acknowledges what it has not made durable, or not written") {
   CHECK(broken<Service>("db", kInserts).empty());
-  CHECK(broken<RespondsBeforeSync>("db", kInserts) == Names{"nothing-lost"});
-  CHECK(broken<OmitsAWrite>("db", kInserts) == Names{"nothing-lost"});
+  CHECK(broken<RespondsBeforeSync>("db", kInserts) == Names{"no-lost-writes"});
+  CHECK(broken<OmitsAWrite>("db", kInserts) == Names{"no-lost-writes"});
 }
 
 TEST_CASE("a store without an answer to the audit leaves the run undecided") {

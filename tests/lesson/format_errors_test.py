@@ -43,9 +43,9 @@ readings:
   - { title: Space, url: "https://a.example/b c" }
   - { title: "", url: "https://a.example" }
 """,
-    "newer.yaml": "lesson: 2\ncolour: red\n",
+    "newer.yaml": "lesson: 3\ncolour: red\n",
     "keys/exercise.yaml": "orrery-exercise: 1\ntitle: T\ngrup: g\nstages:\n  - { id: a, points: many, level: 1 }\n",
-    "newer/exercise.yaml": "orrery-exercise: 2\n",
+    "newer/exercise.yaml": "orrery-exercise: 3\n",
     "list/exercise.yaml": "- orrery-exercise\n",
 }
 

@@ -177,8 +177,8 @@ class LessonFile(ProgramTest):
         self.assertIn("refers to itself", self.orrery("validate", circular, codes=(2,)).stderr)
         homework = self.write("homework.yaml", "exercise: none\n" + HEAD + "  - say: a\n")
         self.assertIn(":1:11: error: unknown exercise", self.orrery("validate", homework, codes=(2,)).stderr)
-        newer = self.write("newer.yaml", "lesson: 2\n")
-        self.assertIn("format 1, not 2", self.orrery("validate", newer, codes=(2,)).stderr)
+        newer = self.write("newer.yaml", "lesson: 3\n")
+        self.assertIn("format 2, not 3", self.orrery("validate", newer, codes=(2,)).stderr)
 
     def test_the_readings_get_the_last_step_after_the_exercise(self):
         head = "lesson: 1\ntitle: T\nexercise: cqrs\nsteps: [{ say: a }]\n"

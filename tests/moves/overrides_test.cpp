@@ -203,9 +203,10 @@ TEST_CASE("a sentence about a removed part becomes a comment") {
         kCommented + "\n# This refers to a part that was removed or replaced.\n# " + sentence);
 }
 
-TEST_CASE("an alias of a setting replaces the other spelling") {
-  const std::string text = kCommented + "  log: { kind: event-store, delivery: { max_attempts: 2 } }\n";
-  CHECK(overridden(text, {{"system.log.delivery.retries", "4"}}) == with_each(text, "max_attempts: 2", "retries: 4"));
+TEST_CASE("an override upgrades a text of format 1 that has the setting's old name") {
+  const std::string text = kCommented + "  log: { kind: event-store, delivery: { retries: 2 } }\n";
+  CHECK(overridden(text, {{"system.log.delivery.max_attempts", "4"}}) ==
+        with_each(with_each(text, "retries: 2", "max_attempts: 4"), "orrery: 1", "orrery: 2"));
 }
 
 TEST_CASE("the edited text of a shipped scenario runs as its random overrides do (sampled)", "[slow]") {

@@ -98,7 +98,7 @@ system:
 OUTAGE = CALM + "faults: [{ id: down, during: 2s..4s, outage: api }]\n"
 HARMS = {"repeated effects at cards": CHARGES, "lost writes at db": BACKGROUND, "wrong data at search": TWO_STORES,
          "half-done operations at api": TWO_STORES, "stale writes at scheduler": DEPOSED,
-         "failed job runs at scheduler": DEPOSED, "violations of sound-entities": OVERDRAFT,
+         "failed job runs at scheduler": DEPOSED, "violations of valid-aggregates": OVERDRAFT,
          "repeated effects at mail": REDELIVERY, "leader outages at server": NO_MAJORITY,
          "failed requests at user": OUTAGE}
 

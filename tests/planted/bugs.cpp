@@ -106,7 +106,7 @@ std::span<const Bug> bugs() {
       {"publish-subscribe", "commits-first", "An at-least-once consumer commits its offset before processing",
        "consumer-group", "mailer", mutant<CommitsTheOtherWay>},
       {"publish-subscribe", "forgets-packet-ids", "An MQTT subscriber at QoS 2 does not recognise a retransmission",
-       "mqtt", "dashboard", mutant<ForgetsPacketIds>, "sessions-kept", "nothing-lost"},
+       "mqtt", "dashboard", mutant<ForgetsPacketIds>, "session-delivery", "no-lost-writes"},
 
       {"sharding", "ignores-batch-numbers", "A shard stores a retransmitted migration batch as the next one", "shards",
        "shard", mutant<IgnoresBatchNumbers>, "bytes-reconcile"},

@@ -221,7 +221,7 @@ TEST_CASE("claim: it is chosen by show, result, expect and the system, in this o
   const auto claimed_with = [&](const char* line) { return claimed_figure(hanging_system(text += line)).subject; };
   CHECK(claimed_with("") == "success_rate");
   CHECK(claimed_with("expect: [{ metric: retries, of: user, is: 0 }]\n") == "retries");
-  CHECK(claimed_with("result: It had {utilisation of shop} and {goodput of user}.\n") == "goodput");
+  CHECK(claimed_with("result: It had {utilization of shop} and {goodput of user}.\n") == "goodput");
   CHECK(claimed_with("show: { claim: requests of shop }\n") == "requests");
 
   Scenario without_clients = test::scenario_of("leader-election/first-election");
@@ -234,7 +234,7 @@ TEST_CASE("claim: a wrong show.claim is an error") {
   const std::pair<const char*, const char*> cases[] = {{"sucess_rate", "success_rate"},
                                                        {"goodput of nobody", "nobody"},
                                                        {"latency", "p99 latency"},
-                                                       {"utilisation of shop", "end of a run"},
+                                                       {"utilization of shop", "end of a run"},
                                                        {"goodput during lunch", "window"},
                                                        {"{goodput}", "without braces"},
                                                        {"''", "one figure"}};

@@ -253,7 +253,7 @@ TEST_CASE("the way of a message that went wrong says why, with each of the three
     PanelRun run("topics", "publish-subscribe/" + line.substr(0, space), {"--variant", line.substr(space + 1)});
     // The panel counts as the run's metrics do.
     const std::map<std::string, std::string> words{
-        {"lost_messages", "lost"}, {"handled_again", "duplicated"}, {"out_of_order", "out of order"}};
+        {"lost_messages", "lost"}, {"reprocessed", "duplicated"}, {"out_of_order", "out of order"}};
     const RunResult result = run.file.result().value();
     for (const MetricFinding& found : result.metrics)
       if (words.contains(found.name) && found.figure > 0)

@@ -21,8 +21,7 @@ CATALOGS = re.compile(r"(teaching(/\w+)?|experiment|analysis/fuzz|export|import)
 # A move is declared beside its pattern and may know its kinds and settings, but it belongs to the layer moves.
 MOVES = re.compile(r"(sim/)?(patterns|services)/\w+/(\w+_)?moves\.cpp")
 # What generic code may include of the patterns.
-PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h", "patterns/risks.h", "patterns/presets.h",
-                     "patterns/unset_values.h",
+PATTERN_INTERFACE = {"patterns/registry.h", "patterns/risks.h", "patterns/presets.h", "patterns/unset_values.h",
                      "patterns/size_limits.h"}
 # The patterns themselves, their tables, and the exporters and commands that exist for one pattern.
 MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/commands/replay/command_replay.cpp", "gui/patterns/",

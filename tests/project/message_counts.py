@@ -36,7 +36,7 @@ SCENARIOS = {
                                      [LATE, "{ at: 2s, crash: worker, for: 3s }"], "lost_messages"),
     "commits before": ([PUBLISHER + " }", BROKER + " }", EARLIEST + ", commit: before, service_time: 40ms }"],
                        [CRASH], "lost_messages"),
-    "commits after": ([PUBLISHER + " }", BROKER + " }", EARLIEST + ", commit_every: 5s }"], [CRASH], "handled_again"),
+    "commits after": ([PUBLISHER + " }", BROKER + " }", EARLIEST + ", commit_every: 5s }"], [CRASH], "reprocessed"),
     "retention": ([PUBLISHER + " }", BROKER + ", retention: 1s }", EARLIEST + " }"],
                   ["{ at: 1500ms, crash: worker, for: 3s }"], "lost_messages"),
     "lost disk": ([PUBLISHER + " }", BROKER + " }", EARLIEST + " }"],
@@ -49,19 +49,19 @@ SCENARIOS = {
     "never acknowledged": ([PUBLISHER + ", acks: none }", BROKER + " }", EARLIEST + " }"],
                            ["{ at: 2s, kill: news, for: 1s }"], "lost_messages"),
     "producer retries": ([PUBLISHER + ", idempotent: false }", BROKER + " }", EARLIEST + " }"],
-                         ["{ at: 2s, pause: news, for: 800ms }"], "handled_again"),
+                         ["{ at: 2s, pause: news, for: 800ms }"], "reprocessed"),
     "discarded": ([PUBLISHER + " }", BROKER + " }", EARLIEST + POISON + " }"], [CRASH], "lost_messages"),
     "from a service": ([CLIENT + PUBLISHES, BROKER + " }", EARLIEST + ", commit: before, service_time: 40ms }"],
                        [CRASH, "{ at: 3s, pause: news, for: 500ms }"], "lost_messages"),
     "from a relay": ([CLIENT + ", data: key-value }", BROKER + " }", CONSUMER + " }",
                       "relay: { kind: relay, follows: shop, publishes_to: news, reads: capture, save_every: 5s }"],
-                     [LATE, "{ at: 3s, crash: relay, for: 500ms }"], "handled_again"),
+                     [LATE, "{ at: 3s, crash: relay, for: 500ms }"], "reprocessed"),
     "acknowledges late": ([CLIENT + PUBLISHES, TOPIC, SUBSCRIBER + ", ack_after: 200ms }"], [LATE, CRASH],
-                          "handled_again"),
+                          "reprocessed"),
     "expired and discarded": ([PUBLISHER + " }", TOPIC, SUBSCRIBER + POISON + ", retention: 1s }"],
                               [LATE, "{ at: 2s, crash: worker, for: 3s }"], "lost_messages"),
 }
-METRICS = ["handled", "handled_again", "lost_messages"]
+METRICS = ["handled", "reprocessed", "lost_messages"]
 
 
 def scenario_text(groups, faults):
@@ -77,7 +77,7 @@ def counted(run):
         "SELECT number FROM operations JOIN nodes ON id = node WHERE outcome = 'ok' AND \"group\" = 'user'")}
     finished = [number for number, in run.execute(
         "SELECT a FROM log WHERE node LIKE 'worker%' AND name IN ('effect_applied', 'message_done')")]
-    return {"handled": len(finished), "handled_again": len(finished) - len(set(finished)),
+    return {"handled": len(finished), "reprocessed": len(finished) - len(set(finished)),
             "lost_messages": len(succeeded - set(finished))}
 
 

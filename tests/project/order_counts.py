@@ -24,8 +24,8 @@ import suite
 Operation = collections.namedtuple("Operation", "node number what key value began ended is_ok version")
 Put = collections.namedtuple("Put", "began seen versions")
 NOTHING = Put(-2, -1, {0})
-FIGURES = ["stale_reads", "own_writes_missed", "reads_gone_back"]
-GUARANTEES = {"own_writes_missed": "read-your-writes", "reads_gone_back": "monotonic-reads"}
+FIGURES = ["stale_reads", "own_writes_missed", "non_monotonic_reads"]
+GUARANTEES = {"own_writes_missed": "read-your-writes", "non_monotonic_reads": "monotonic-reads"}
 
 
 def draw(seed):
@@ -106,7 +106,7 @@ def count_reads(history, puts, is_newer, times):
         newer = [one for one in before if is_newer(puts[one.value], puts[read.value])]
         is_counted = bool(before) or read.value != 0
         for name, what, is_in_total in [
-                ("stale_reads", None, is_counted), ("reads_gone_back", "get", is_counted),
+                ("stale_reads", None, is_counted), ("non_monotonic_reads", "get", is_counted),
                 ("own_writes_missed", "put", any((one.node, one.what) == (read.node, "put") for one in before))]:
             counts[name][0] += any(what is None or (one.node, one.what) == (read.node, what) for one in newer)
             counts[name][1] += is_in_total

@@ -263,7 +263,7 @@ class Harm(ModuleTest):
     def test_a_batch_warns_of_the_violations_of_its_own_runs(self) -> None:
         lossy = self.LOSSY | {"accept": ["failed requests"]}
         with self.assertWarnsRegex(orrery_sim.OrreryWarning, "^2 of 4 runs have unaccepted lost writes at db"), \
-                self.assertWarnsRegex(orrery_sim.OrreryWarning, "^2 of 4 runs violate the invariant nothing-lost"):
+                self.assertWarnsRegex(orrery_sim.OrreryWarning, "^2 of 4 runs violate the invariant no-lost-writes"):
             batch(lossy, vary={"system.db.commit": ["asynchronous", "synchronous"]}, out="r")
         batch(lossy, vary={"system.db.commit": ["synchronous"]}, out="r")  # a warning would be an error
 

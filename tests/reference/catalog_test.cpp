@@ -6,7 +6,6 @@
 
 #include "core/life_cycle.h"
 #include "kit/program_report.h"
-#include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "reference/help_text.h"
 #include "reference/lookup.h"
@@ -39,19 +38,6 @@ TEST_CASE("a kind whose help names a product states what it follows, how that wa
   }
 }
 
-TEST_CASE("an alias finds the declared entry, whose summary shows it") {
-  const std::vector described{NameCategory::kind,   NameCategory::setting, NameCategory::fault,
-                              NameCategory::metric, NameCategory::event,   NameCategory::invariant};
-  for (const Alias& alias : aliases()) {
-    if (!contains(described, alias.category)) continue;
-    INFO(alias.scope << " " << alias.spelling);
-    CHECK(std::ranges::any_of(lookup(alias.spelling), [&](const Entry* entry) {
-      return entry->name == alias.declared &&
-             summary_with_aliases(*entry).find(alias.spelling, entry->summary.size()) != std::string::npos;
-    }));
-  }
-}
-
 TEST_CASE("every kind names main settings that exist") {
   for (const NodeKind& kind : node_kinds()) {
     INFO(kind.name);
@@ -66,8 +52,8 @@ TEST_CASE("an invariant's name stands for one claim, whatever the settings") {
     INFO(invariant->name);
     CHECK(names.insert(invariant->name).second);
   }
-  for (const char* name :
-       {"at-most-once-delivery", "exactly-once-delivery", "key-order", "confirmed-is-kept", "committed-is-kept"})
+  for (const char* name : {"at-most-once-delivery", "exactly-once-delivery", "key-order", "confirmed-is-checkpointed",
+                           "committed-is-durable"})
     CHECK(names.contains(name));
 }
 

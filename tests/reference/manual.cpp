@@ -51,12 +51,12 @@ std::string table_head(const std::vector<std::string>& titles) {
 std::string summary_table(const std::string& title, const Entries& entries) {
   if (entries.empty()) return {};
   std::string text = table_head({title, "Description"});
-  for (const Entry* entry : entries) text += table_row({code(entry->name), summary_with_aliases(*entry)});
+  for (const Entry* entry : entries) text += table_row({code(entry->name), full_summary(*entry)});
   return text;
 }
 
 std::string entry_heading(const Entry& entry) {
-  return fmt::format("\n### {}\n\n{}.\n", entry.name, prose(summary_with_aliases(entry)));
+  return fmt::format("\n### {}\n\n{}.\n", entry.name, prose(full_summary(entry)));
 }
 
 // A section for the general entries and one for each pattern. Each begins with `head`.
@@ -183,13 +183,13 @@ std::string nemesis_section() {
 std::string metric_row(const Entry& entry) {
   const Metric& metric = *find_metric(entry.name);
   const char* statistics = metric.form == MetricForm::histogram ? " with statistics" : "";
-  return table_row({code(entry.name), std::string(unit_help(metric.unit)) + statistics, summary_with_aliases(entry)});
+  return table_row({code(entry.name), std::string(unit_help(metric.unit)) + statistics, full_summary(entry)});
 }
 
 std::string table_with_kinds(Category category, const std::string& description) {
   std::string text = table_head({"Name", description, "Node kinds"});
   for (const Entry* entry : entries_of(category))
-    text += table_row({code(entry->name), summary_with_aliases(*entry),
+    text += table_row({code(entry->name), full_summary(*entry),
                        entry->owners.empty() ? "all" : fmt::format("{}", fmt::join(entry->owners, ", "))});
   return text;
 }

@@ -50,16 +50,16 @@ Law law_of(const Metric& metric) {
                                                            {"min_ready_instances", Law::minimum},
                                                            {"instance_seconds", Law::rounded_sum},
                                                            {"memory_peak", Law::maximum},
-                                                           {"holes_remembered", Law::maximum},
+                                                           {"gaps_tracked", Law::maximum},
                                                            {"unrelayed_changes", Law::maximum},
-                                                           {"share_spread", Law::last},
-                                                           {"money_under_way", Law::last},
+                                                           {"shard_imbalance", Law::last},
+                                                           {"money_in_transit", Law::last},
                                                            {"orders_unshipped", Law::last},
                                                            {"longest_write_gap", Law::between_maximum_and_sum},
                                                            // Each part can have another busiest instance.
-                                                           {"utilisation", Law::at_most_maximum},
-                                                           {"cpu_utilisation", Law::at_most_maximum},
-                                                           {"link_utilisation", Law::at_most_maximum},
+                                                           {"utilization", Law::at_most_maximum},
+                                                           {"cpu_utilization", Law::at_most_maximum},
+                                                           {"link_utilization", Law::at_most_maximum},
                                                            // A part can end with a message that is lost later.
                                                            {"unfinished_age", Law::at_most_maximum},
                                                            // These relate events that a cut can separate.
@@ -104,10 +104,10 @@ bool is_dated_by_beginning(const Metric& metric) {
   static const std::set<std::string_view> kNames{
       "answer_noise", "answers_differ", "calls_given_up", "connect_time", "connections_opened", "delivery_time",
       "endpoint_error_rate", "endpoint_latency", "events_loaded", "expired", "fallbacks", "half_written",
-      "held_up_by_copies", "load_time", "lock_wait", "projection_lag", "proxy_overflows", "proxy_overhead",
-      "proxy_timeouts", "rejected", "server_latency", "wrong_answers",
+      "shadow_delay", "load_time", "lock_wait", "projection_lag", "proxy_overflows", "proxy_overhead", "proxy_timeouts",
+      "rejected", "server_latency", "wrong_answers",
       // Without workers, it is defined only once a request of the period has ended.
-      "utilisation"};
+      "utilization"};
   const MetricFamily* family = &family_of(metric);
   if (family == &operation_metrics) return metric.unit != MetricUnit::rate;
   return family == &staleness_metrics || kNames.contains(metric.name);

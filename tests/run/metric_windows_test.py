@@ -13,8 +13,8 @@ system:
   balancer: { kind: shard-balancer, directory: directory }
 faults: [{ at: 5s, add-shard: shard-3 }]
 expect:
-  - { metric: share_spread, of: directory, during: 0s..4s, at_most: 1.01 }
-  - { metric: share_spread, of: directory, at_least: 1.02 }
+  - { metric: shard_imbalance, of: directory, during: 0s..4s, at_most: 1.01 }
+  - { metric: shard_imbalance, of: directory, at_least: 1.02 }
 """
 # The queue grows by 100 - 50 requests a second, and is empty again at the end.
 OVERLOAD = HEAD + """run_for: 30s

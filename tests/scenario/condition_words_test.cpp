@@ -47,8 +47,8 @@ TEST_CASE("a condition in words is the map that says the same") {
       {"slow: retries >= 2 times fast", "{ variant: slow, metric: retries, at_least: 2 times fast }"},
       {"invariants hold", "{ invariants: all }"},
       {"all invariants", "{ invariants: all }"},
-      {"nothing-lost holds", "{ invariants: nothing-lost }"},
-      {"invariant nothing-lost is violated", "{ invariants: nothing-lost, is: violated }"},
+      {"no-lost-writes holds", "{ invariants: no-lost-writes }"},
+      {"invariant no-lost-writes is violated", "{ invariants: no-lost-writes, is: violated }"},
   };
   for (const auto& [words, map] : pairs) {
     CHECK(map_of_words(words) == map);

@@ -10,7 +10,7 @@
 
 namespace orrery::test {
 
-inline const std::string kHead = "orrery: 1\ntitle: A test\nrun_for: 10s\n";
+inline const std::string kHead = "orrery: 2\ntitle: A test\nrun_for: 10s\n";
 inline const std::string kServers = "system:\n  server:\n    kind: raft\n    count: 5\n";
 
 inline tl::expected<Scenario, Diagnostics> try_load(const std::string& text, const LoadOptions& options = {}) {

@@ -174,9 +174,9 @@ const std::string kSmallSystem = "system: { server: { kind: raft, count: 3 } }\n
 TEST_CASE("the schema refuses what an editor should underline") {
   REQUIRE(is_valid_text(kHead + kSmallSystem));
   const std::vector<std::string> wrong = {
-      "orrery: 2\ntitle: A test\nrun_for: 10s\n" + kSmallSystem,
-      "orrery: 1\nrun_for: 10s\n" + kSmallSystem,
-      "orrery: 1\ntitle: A test\nrun_for: 10\n" + kSmallSystem,
+      "orrery: 3\ntitle: A test\nrun_for: 10s\n" + kSmallSystem,
+      "orrery: 2\nrun_for: 10s\n" + kSmallSystem,
+      "orrery: 2\ntitle: A test\nrun_for: 10\n" + kSmallSystem,
       kHead + kSmallSystem + "faluts: []\n",
       kHead + "system: { server: { kind: raft, count: 0 } }\n",
       kHead + "system: { server: { kind: rafft } }\n",

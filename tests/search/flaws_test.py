@@ -45,7 +45,7 @@ class Flaws(SearchTest):
 
     @suite.long
     def test_an_asynchronous_failover(self):
-        self.assertIn("db: { kind: database, count: 3,", self.found(ASYNCHRONOUS, "nothing-lost")["scenario_text"])
+        self.assertIn("db: { kind: database, count: 3,", self.found(ASYNCHRONOUS, "no-lost-writes")["scenario_text"])
 
 
 if __name__ == "__main__":

@@ -45,21 +45,21 @@ class Fuzz(SearchTest):
     def test_the_dual_write_is_found_without_its_script_and_shrunk_to_one_fault(self):
         report = self.fuzz(self.strict_example(), "--variant", "told-once", "--drop-faults", "--first", runs=50,
                            codes=(1,))
-        finding = self.finding(report, "view-is-fold")
+        finding = self.finding(report, "view-matches-source")
         self.assertEqual(finding["example"]["after"]["faults"], 1)
         self.assertLess(finding["example"]["after"]["nodes"], 22)
         self.assertRegex(finding["example"]["scenario_text"], r"(crash|kill|stop): orders")
-        self.assertIn("“view is fold” is violated", self.reproduce(finding)["title"])
+        self.assertIn("“view matches source” is violated", self.reproduce(finding)["title"])
 
     @suite.slow
     def test_no_invariant_passes_that_an_example_violates(self):
         search = ("fuzz", self.strict_example(), "--variant=told-once", "--drop-faults", "--seeds=8..12")
         report = self.json(*search, "--junit=out.xml")
-        example = self.finding(report, "view-is-fold")["example"]
+        example = self.finding(report, "view-matches-source")["example"]
         self.write("all.yaml", example["scenario_text"])
         violated = {one["name"] for one in self.json("run", "all.yaml")["runs"][0]["invariants"] if one["violations"]}
-        self.assertLess({"all-shown", "nothing-lost"}, violated)
-        self.assertEqual({"view-is-fold", *example["also_violates"]}, violated)
+        self.assertLess({"all-projected", "no-lost-writes"}, violated)
+        self.assertEqual({"view-matches-source", *example["also_violates"]}, violated)
         self.assertEqual({one["name"] for one in report["variants"][0]["invariants"] if one["violated"]}, violated)
         cases = ElementTree.parse(self.folder / "out.xml").iterfind(".//testcase[failure]")
         self.assertEqual({case.get("name") for case in cases}, violated)
@@ -138,7 +138,7 @@ class Fuzz(SearchTest):
         self.fuzz("<a&b>.yaml", "--junit", "out.xml", "--shrink-runs", 0, codes=(1,))
         dual, safe = ElementTree.parse(self.folder / "out.xml").getroot()
         self.assertEqual((dual.get("name"), safe.get("failures")), ("<a&b>.yaml dual", "0"))
-        self.assertIn("orrery run failures/", dual.find("testcase[@name='view-is-fold']/failure").text)
+        self.assertIn("orrery run failures/", dual.find("testcase[@name='view-matches-source']/failure").text)
         self.assertIsNotNone(safe.find("testcase[@name='queries-change-nothing']/skipped"))
 
     @suite.long

@@ -53,8 +53,8 @@ class Harms(SearchTest):
         line = self.fuzz("dual.yaml", "--shrink-runs=0", codes=(1,))["findings"][0]["accept_line"]
         self.write("s.yaml", f"{DUAL_WRITE}{line}\n")
         printed = self.orrery("fuzz", "s.yaml", "--runs=8").stdout
-        self.assertRegex(printed, r"(?s)Accepted .*view-is-fold\s+violated")
-        self.assertNotRegex(printed, r"Held .*view-is-fold")
+        self.assertRegex(printed, r"(?s)Accepted .*view-matches-source\s+violated")
+        self.assertNotRegex(printed, r"Held .*view-matches-source")
 
     def test_shrink_reduces_a_run_that_fails_only_by_a_harm(self):
         paused = "faults: [{ at: 1s, slow: mail, factor: 2, for: 1s }, { at: 5s, pause: mail, for: 300ms }]\n"

@@ -71,8 +71,8 @@ expect: [{ metric: goodput, of: user, during: harmless..dies.end, at_least: 9/s 
 
     def test_a_run_that_holds_has_nothing_to_shrink(self):
         self.assertIn("no failure at seed 4", self.orrery("shrink", "dual.yaml", "--seed", 4).stdout)
-        self.assertIn("did you mean 'view-is-fold'",
-                      self.orrery("shrink", "dual.yaml", "--invariant", "view-is-fld", codes=(2,)).stderr)
+        self.assertIn("did you mean 'view-matches-source'",
+                      self.orrery("shrink", "dual.yaml", "--invariant", "view-matches-sorce", codes=(2,)).stderr)
 
 
 if __name__ == "__main__":

@@ -160,7 +160,7 @@ class EndpointsTest(RoutingTest):
         events = self.events(system, faults=[{"at": "1s", "pause": "web-1"},
                                              {"at": "1s", "pause": "web-2", "for": "700ms"}])
         self.assertIn("push_paused", {event[1] for event in events})
-        self.assertEqual(set(self.late(events, "handed_out", "bus-1")), {"web-2"})
+        self.assertEqual(set(self.late(events, "message_delivered", "bus-1")), {"web-2"})
 
 
 class ZonesTest(RoutingTest):

@@ -65,7 +65,7 @@ class StartingState(ProgramTest):
                       "db": {"kind": kind, "count": count, "data": "accounts", "initial_balance": 41},
                       "view": {"kind": "read-model", "follows": "db"}}
             sold, = self.figures(system, "9s", "requests of post", faults=[{"at": "1s", "crash": "db", "for": "99ms"}],
-                                 expect=[{"invariants": "copies-agree"}, {"invariants": "nothing-lost"}])
+                                 expect=[{"invariants": "copies-agree"}, {"invariants": "no-lost-writes"}])
             self.assertEqual(sold, 3 * (41 // 2), kind)
 
     def test_a_new_instance_speeds_up_linearly(self) -> None:

@@ -59,9 +59,9 @@ class StepsTest(ProgramTest):
     def test_delays_add_to_the_latency_of_an_m_m_1_queue_without_loading_it(self) -> None:
         system = system_of([{"delay": "exponential mean=30ms"}, {"work": "0ms"}, {"delay": "20ms"}], "100/s", 1)
         system["app"]["service_time"] = "exponential mean=5ms"
-        latency, utilisation = self.figures(system, "mean latency of user", "utilisation of app", run_for="200s")
+        latency, utilization = self.figures(system, "mean latency of user", "utilization of app", run_for="200s")
         self.assertAlmostEqual(latency / 1e9, 0.050 + 1 / (200 - 100), delta=0.001)
-        self.assertAlmostEqual(utilisation, 0.5, delta=0.015)
+        self.assertAlmostEqual(utilization, 0.5, delta=0.015)
 
     def test_the_holder_of_a_lock_gets_through_its_delay(self) -> None:
         system = system_of([{"work": "1ms"}, {"delay": "7ms"}, {"work": "1ms"}, {"delay": "50ms"}], "300/s", 2)
@@ -134,7 +134,7 @@ class StepsTest(ProgramTest):
         expect = [{"invariants": "all"}]
         self.orrery("run", self.scenario(system, expect=expect))
         crashed = self.scenario(system, expect=expect, faults=[{"at": "2s", "crash": "app", "for": "1s"}])
-        self.assertIn("violated: nothing-lost", self.words("run", crashed))
+        self.assertIn("violated: no-lost-writes", self.words("run", crashed))
 
     @suite.slow
     def test_explain_tries_policies_on_a_call_without_a_timeout(self) -> None:

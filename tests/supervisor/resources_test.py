@@ -91,7 +91,7 @@ class ResourcesTest(ProgramTest):
                                 "weibull mean=10ms shape=0.7"])
             rate, requests = 100 * cores * load, 20_000 / (1 - load)**2
             system = {"user": client(f"poisson rate={rate:.3f}/s"), "app": service(time, {"cores": cores})}
-            latency, used = self.measure(system, "mean server_latency of app", "cpu_utilisation", seed=seed + 1,
+            latency, used = self.measure(system, "mean server_latency of app", "cpu_utilization", seed=seed + 1,
                                          run_for=f"{requests / rate:.0f}s")
             error = latency / (10 * MS * shared_latency(cores, load)) - 1
             report(f"sharing: {cores} cores, load {load:.2f}, {time}: {error:+.2%}")
@@ -197,7 +197,7 @@ class ResourcesTest(ProgramTest):
         system = {"writer": {"kind": "publisher", "publishes_to": "news", "arrivals": ONE_REQUEST["arrivals"]},
                   "news": {"kind": "topic"},
                   "app": {"kind": "event-handler", "subscribes_to": "news", "service_time": "1s"}}
-        [busy] = self.measure(system, "utilisation of app", faults=[{"at": "1s", "slow": "app", "factor": 1.5}])
+        [busy] = self.measure(system, "utilization of app", faults=[{"at": "1s", "slow": "app", "factor": 1.5}])
         self.assertAlmostEqual(5 * busy, 1.5)
 
     def test_a_new_version_has_its_own_limit(self) -> None:

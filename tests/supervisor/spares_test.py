@@ -99,7 +99,7 @@ class Spares(ProgramTest):
 
     def test_expectations_cover_the_instances_that_exist(self) -> None:
         self.assert_holds(replaced_group({"at": "6s", "stop": "web"}),
-                          {"metric": "utilisation", "of": "web", "during": "0s..5s", "at_least": "19%",
+                          {"metric": "utilization", "of": "web", "during": "0s..5s", "at_least": "19%",
                            "at_most": "21%"},
                           {"state": "busy_workers", "of": "each web", "during": "3s..5s", "at_most": 1},
                           {"event": "stopping", "of": "each web", "during": "5s..7s"})

@@ -1,4 +1,4 @@
-experiment: 1
+experiment: 2
 title: "Stale load information: the shortest queue becomes the worst choice"
 story: >
   A balancer picks among 100 servers by queue lengths that it refreshes periodically. Run it with

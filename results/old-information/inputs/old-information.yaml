@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Stale load information: routing by old queue lengths"
 story: >
   A balancer sends requests to 100 servers that are 50% busy. It sees their queue lengths only once per update

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Ambassador exercise: report a certain failure"
 patterns: [ambassador]
 story: >

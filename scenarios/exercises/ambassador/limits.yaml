@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Ambassador exercise: know when to give up"
 patterns: [ambassador]
 story: >

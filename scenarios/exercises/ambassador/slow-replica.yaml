@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Ambassador exercise: avoid a slow replica"
 patterns: [ambassador]
 story: >

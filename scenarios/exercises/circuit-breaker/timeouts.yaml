@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Circuit breaker exercise: open on timeouts"
 patterns: [circuit-breaker]
 story: >

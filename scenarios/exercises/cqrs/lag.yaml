@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "CQRS exercise: cope with lagging views"
 patterns: [cqrs]
 story: >

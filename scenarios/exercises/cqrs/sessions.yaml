@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "CQRS exercise: read your own writes"
 patterns: [cqrs]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "CQRS exercise: separate reads from writes"
 patterns: [cqrs]
 story: >

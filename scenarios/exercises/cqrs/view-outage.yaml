@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "CQRS exercise: survive the loss of views"
 patterns: [cqrs]
 story: >

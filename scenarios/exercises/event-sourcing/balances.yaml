@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Event sourcing exercise: keep balances"
 patterns: [event-sourcing]
 story: >

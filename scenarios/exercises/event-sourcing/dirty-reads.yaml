@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Event sourcing exercise: reveal only durable events"
 patterns: [event-sourcing]
 story: >

@@ -1,4 +1,4 @@
-orrery-exercise: 1
+orrery-exercise: 2
 title: Write an event-sourced ledger
 group: ledger
 stages:

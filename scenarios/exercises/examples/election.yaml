@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Program node: five servers replace a crashed leader"
 story: >
   Leader election as in Raft, without a log: a server that hears no heartbeat asks the others for their votes. The

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Program node: a key-value store survives crashes"
 story: >
   A durable key-value store writes each change to a log and syncs it before it responds, like the write-ahead log of

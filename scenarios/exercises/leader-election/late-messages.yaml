@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Leader election exercise: ignore late messages"
 story: >
   Half of the messages arrive up to 1.2 s late, many of them in a later term, while servers are cut off in turn. At

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Leader election exercise: serve through one leader"
 patterns: [leader-election]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Leader election exercise: survive faults at your own steps"
 patterns: [leader-election]
 story: >

@@ -1,4 +1,4 @@
-orrery-exercise: 1
+orrery-exercise: 2
 title: Write a durable topic
 group: topic
 stages:

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Publish-subscribe exercise: survive faults at your own steps"
 patterns: [publish-subscribe]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Publish-subscribe exercise: outlast a subscriber"
 patterns: [publish-subscribe]
 story: >

@@ -1,4 +1,4 @@
-orrery-exercise: 1
+orrery-exercise: 2
 title: "Course project: write a replicated, sharded store"
 groups: { router: router.py, controller: controller.py, store-a: server.py, store-b: server.py, store-c: server.py }
 stages:

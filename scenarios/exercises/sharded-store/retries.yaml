@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sharded store project: retries and late messages"
 patterns: [sharding, leader-election]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sharded store project: route to the owner"
 patterns: [sharding, leader-election]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sharding exercise: spread the keys"
 patterns: [sharding]
 story: >

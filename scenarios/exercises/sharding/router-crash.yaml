@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sharding exercise: crash during the move"
 patterns: [sharding]
 story: >

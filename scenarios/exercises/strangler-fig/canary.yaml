@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Strangler fig exercise: move 30% of the keys"
 patterns: [strangler-fig]
 story: >

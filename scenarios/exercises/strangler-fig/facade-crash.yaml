@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Strangler fig exercise: crash during the migration"
 patterns: [strangler-fig]
 story: >

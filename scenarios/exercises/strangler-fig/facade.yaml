@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Strangler fig exercise: put a facade in front"
 patterns: [strangler-fig]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Strangler fig exercise: move keys with writes in flight"
 patterns: [strangler-fig]
 story: >

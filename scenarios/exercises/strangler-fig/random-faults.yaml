@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Strangler fig exercise: survive faults at your own steps"
 patterns: [strangler-fig]
 story: >

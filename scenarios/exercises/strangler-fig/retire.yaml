@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Strangler fig exercise: retire the legacy system"
 patterns: [strangler-fig]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Event sourcing: deposits and withdrawals on one account"
 patterns: [event-sourcing]
 story: >

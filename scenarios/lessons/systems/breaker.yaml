@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Circuit breaker: a shop calls a reviews service that fails for a while"
 patterns: [circuit-breaker]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Cascading failure: a hung reviews service occupies every worker of a shop"
 patterns: [circuit-breaker]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Direct calls: an order needs billing and shipping to be up"
 patterns: [timeout]
 story: >

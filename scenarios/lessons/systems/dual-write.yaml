@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Dual write: a shop stores each order and then publishes it"
 patterns: [publish-subscribe]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Leader election: three Raft servers with long timeouts"
 patterns: [leader-election]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Snapshots: each command replays a longer stream"
 patterns: [event-sourcing]
 story: >

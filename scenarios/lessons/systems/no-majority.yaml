@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Split brain: servers that take over without a vote"
 patterns: [leader-election]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Direct calls: an application without retries meets a slow backend"
 patterns: [timeout]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "One model: many queries crowd out a few commands"
 patterns: [cqrs]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "One server: more requests than it can serve"
 patterns: [sharding]
 story: >

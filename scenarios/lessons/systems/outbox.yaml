@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Transactional outbox: a relay publishes what the shop has stored"
 patterns: [cqrs, publish-subscribe]
 story: >

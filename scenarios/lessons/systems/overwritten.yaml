@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Update in place: a database keeps only the latest value"
 patterns: [event-sourcing]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Log replication: a client increments a counter in a Raft group"
 patterns: [leader-election]
 story: >

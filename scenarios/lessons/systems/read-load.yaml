@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "CQRS: many queries compete with a few commands"
 patterns: [cqrs]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "CQRS: a seller changes a price that a visitor reads"
 patterns: [cqrs]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Linearizability: three clients share one copy of a value"
 patterns: [timeout]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Asynchronous replication: reads go to replicas that lag behind the primary"
 patterns: [cqrs]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Leader election: a client writes to a Raft group"
 patterns: [leader-election]
 story: >

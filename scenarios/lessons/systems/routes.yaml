@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Strangler fig: three routes leave a monolith"
 patterns: [strangler-fig]
 story: >

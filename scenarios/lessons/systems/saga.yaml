@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Saga: a shop reserves a parcel and then charges a card"
 patterns: [saga]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sharding: more requests than one shard can serve"
 patterns: [sharding]
 story: >

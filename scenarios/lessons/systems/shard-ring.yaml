@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Sharding: twelve chunks on two shards, with spare shards"
 patterns: [sharding]
 story: >

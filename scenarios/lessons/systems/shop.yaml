@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Microservices: a quiet shop that uses all eight patterns"
 patterns: [ambassador, circuit-breaker, strangler-fig, sharding, leader-election, event-sourcing, publish-subscribe, cqrs]
 story: >

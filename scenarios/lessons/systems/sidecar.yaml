@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Ambassador: a sidecar calls three backends for an application"
 patterns: [ambassador]
 story: >

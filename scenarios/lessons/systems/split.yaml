@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "CAP theorem: a partition separates the writer from the reader"
 patterns: [cqrs]
 story: >

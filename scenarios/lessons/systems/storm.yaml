@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Retry storm: a short pause overloads a backend for good"
 patterns: [retry, overload]
 story: >

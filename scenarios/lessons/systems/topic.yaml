@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Publish-subscribe: billing and shipping read a shop's orders"
 patterns: [publish-subscribe]
 story: >

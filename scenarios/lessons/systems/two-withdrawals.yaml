@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Optimistic concurrency: two withdrawals at the same time"
 patterns: [event-sourcing]
 story: >

@@ -1,4 +1,4 @@
-orrery: 1
+orrery: 2
 title: "Autoscaling: two waves of customers, and a quiet time between them"
 patterns: [overload]
 story: >

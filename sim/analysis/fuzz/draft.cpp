@@ -19,6 +19,7 @@
 #include "scenario/idle_removal.h"
 #include "scenario/language/language.h"
 #include "scenario/language/settings.h"
+#include "scenario/migration/migration.h"
 #include "scenario/read_choices.h"
 #include "services/metrics/data_report.h"
 
@@ -111,6 +112,7 @@ Draft draft_of(const ScenarioText& text, const LoadOptions& options) {
   Reporter reporter;
   reporter.add_source(text.shown_name, text.text);
   Draft draft{parse_yaml(text.text, reporter).value_or(empty_map()), {}, {}, text};
+  migration::migrate(draft.root);
   draft.origin.text.clear();
   YamlNode& root = draft.root;
   LoadContext load{reporter, text.directory};

@@ -12,7 +12,7 @@
 
 namespace orrery::fuzz {
 
-// "write-and-publish-told-once-view-is-fold.yaml"
+// "write-and-publish-told-once-view-matches-source.yaml"
 std::string example_name(const ScenarioText& original, std::string_view variant, const Failure& failure);
 
 // Adds the example to the folder under this name, or under a numbered one if a file of the user's has it. Returns its

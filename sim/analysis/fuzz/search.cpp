@@ -11,6 +11,7 @@
 #include "input/input_report.h"
 #include "output/interrupt.h"
 #include "scenario/checks/group_checks.h"
+#include "scenario/migration/old_names.h"
 
 namespace orrery::fuzz {
 
@@ -35,6 +36,7 @@ void add_group(std::vector<FailureGroup>& groups, const FailureGroup& other) {
 std::string check_kinds(const SearchOptions& options, const std::vector<std::shared_ptr<Subject>>& subjects) {
   const std::vector<std::string_view> known = fault_kind_names();
   for (const std::string& name : options.kinds) {
+    if (migration::find_rename(migration::NameKind::fault, name) != nullptr) return migration::renaming_note(name);
     if (std::ranges::count(known, name) == 0)
       return fmt::format("the fuzzer draws no fault {}{}", in_quotes(name), suggestion(name, known));
     const auto draws = [&](const std::shared_ptr<Subject>& subject) {

@@ -53,7 +53,7 @@ std::map<std::string, Duration> round_trips(const Scenario& scenario) {
 
 void take_figure(const MetricFinding& metric, double figure, Duration trip, GroupFigures& figures) {
   if (metric.statistic.empty()) {
-    (metric.name == "utilisation" ? figures.utilisation : figures.rate) = figure;
+    (metric.name == "utilization" ? figures.utilisation : figures.rate) = figure;
     return;
   }
   Duration& time = metric.statistic == "mean"  ? figures.mean
@@ -67,7 +67,7 @@ void take_figure(const MetricFinding& metric, double figure, Duration trip, Grou
 
 std::vector<Expectation> figure_probes(const Scenario& scenario) {
   constexpr std::pair<std::string_view, std::string_view> kProbes[] = {
-      {"throughput", ""},        {"arrival_rate", ""},      {"utilisation", ""},      {"server_latency", "mean"},
+      {"throughput", ""},        {"arrival_rate", ""},      {"utilization", ""},      {"server_latency", "mean"},
       {"server_latency", "p90"}, {"server_latency", "p99"}, {"server_latency", "max"}};
   std::vector<Expectation> probes;
   for (const Group& group : scenario.groups)

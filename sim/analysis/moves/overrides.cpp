@@ -14,6 +14,7 @@
 #include "scenario/idle_removal.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/settings.h"
+#include "scenario/migration/migration.h"
 #include "text/json.h"
 #include "text/quoted.h"
 
@@ -246,14 +247,15 @@ EditedText with_overrides(const ScenarioText& source, const LoadOptions& options
   if (EditedText valid = text_if_valid(source, {options.variant, options.overrides});
       !valid || options.overrides.empty())
     return valid;
-  const YamlNode file = parse_map(source.text).value_or(empty_map());
+  const std::string current = migration::editable_text(source.text);
+  const YamlNode file = parse_map(current).value_or(empty_map());
   // With overrides, the loader ignores a sentence or a claim that names a removed part. In a file, that is an error.
   const YamlPath result{"result"}, claim{"show", "claim"};
   EditedText text;
   for (const std::vector<YamlPath>& outdated :
        std::vector<std::vector<YamlPath>>{{}, {result}, {claim}, {result, claim}})
     for (const Way way : {Way::natural, Way::strict}) {
-      text = with_tree(source.text, overridden_tree(file, options, way));
+      text = with_tree(current, overridden_tree(file, options, way));
       for (const YamlPath& path : outdated)
         if (const YamlNode* value = yaml_at(file, path); text && value != nullptr)
           text = commented_out(*text, path, *value);

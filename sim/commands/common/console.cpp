@@ -11,7 +11,6 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "run_file/output_aliases.h"
 #include "text/json.h"
 
 namespace orrery::cli {
@@ -30,11 +29,11 @@ void print(std::string_view text) {
 }
 
 void print_line(const nlohmann::ordered_json& json) {
-  print(with_key_aliases(dump_json(json)) + "\n");
+  print(dump_json(json) + "\n");
   std::fflush(stdout);
 }
 
-void print_json(const nlohmann::ordered_json& json) { print(with_key_aliases(dump_json(json, 2)) + "\n"); }
+void print_json(const nlohmann::ordered_json& json) { print(dump_json(json, 2) + "\n"); }
 
 void complain(std::string_view text, std::string_view command) {
   complain_text(fmt::format("orrery{}{}: {}\n", command.empty() ? "" : " ", command, text));

@@ -42,7 +42,7 @@ reference::Entries all_listed() {
 
 std::vector<CatalogEntry> summary_rows(const reference::Entries& entries) {
   std::vector<CatalogEntry> rows;
-  for (const reference::Entry* entry : entries) rows.push_back({entry->name, reference::summary_with_aliases(*entry)});
+  for (const reference::Entry* entry : entries) rows.push_back({entry->name, reference::full_summary(*entry)});
   return rows;
 }
 

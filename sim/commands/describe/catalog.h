@@ -15,7 +15,7 @@ namespace orrery::cli {
 reference::Entries listed(reference::Category category);
 reference::Entries all_listed();
 
-// The name of each entry, and its summary followed by its aliases.
+// The name of each entry, and its summary followed by any names that Kubernetes has for it.
 std::vector<CatalogEntry> summary_rows(const reference::Entries& entries);
 
 // Prints nothing if there are no rows.

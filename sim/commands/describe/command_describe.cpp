@@ -19,6 +19,7 @@
 #include "reference/words.h"
 #include "run/terminal.h"
 #include "scenario/library.h"
+#include "scenario/migration/old_names.h"
 #include "teaching/lesson/catalog.h"
 
 namespace orrery::cli {
@@ -59,6 +60,7 @@ bool is_scenario_name(const std::string& what) {
 }
 
 ExitCode complain_unknown(const std::string& what) {
+  if (const std::string note = migration::renaming_note(what); !note.empty()) return refuse("describe", note);
   if (reference::contains(list_topics(), what))
     return refuse("describe", fmt::format("'{0}' is a topic: `orrery list {0}` shows every one", what));
   std::vector<std::string_view> in_folder;

@@ -27,7 +27,7 @@ void print_heading(const reference::Entry& entry, std::string_view what) {
 
 void print_summary(const reference::Entry& entry, std::string_view what) {
   print_heading(entry, what);
-  print_paragraph(reference::summary_with_aliases(entry));
+  print_paragraph(reference::full_summary(entry));
 }
 
 void describe_term(const reference::Entry& term, std::string_view what, std::string_view links_title) {
@@ -165,7 +165,6 @@ void describe_invariant(const reference::Entry& invariant) {
 void describe_event(const reference::Entry& event) {
   print_heading(event, "an event of " + (event.owners.empty() ? "any node" : joined(event.owners)));
   if (!event.summary.empty()) print_paragraph("Narration: NODE " + event.summary);
-  if (!event.synonyms.empty()) print_paragraph("Alias: " + joined(event.synonyms));
   print(fmt::format("\nExample\n  - {{ event: {}, of: any server, during: 0s..5s, at_least: 1 }}\n", event.name));
 }
 

@@ -39,7 +39,7 @@ std::vector<std::string> invariants_of(const Scenario& scenario) {
   for (const InvariantFinding& invariant : Invariants(scenario).findings()) names.push_back(invariant.name);
   const bool has_data = std::ranges::any_of(
       scenario.groups, [](const Group& group) { return group.kind->store || group.kind->consumer; });
-  if (has_data && std::ranges::count(names, "nothing-lost") == 0) names.emplace_back("nothing-lost");
+  if (has_data && std::ranges::count(names, "no-lost-writes") == 0) names.emplace_back("no-lost-writes");
   return names;
 }
 

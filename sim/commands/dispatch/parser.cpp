@@ -12,7 +12,6 @@
 #include "commands/dispatch/help_text.h"
 #include "core/value_text.h"
 #include "kit/program_binding.h"
-#include "patterns/aliases.h"
 #include "scenario/diagnostics.h"
 
 namespace orrery::cli {
@@ -237,13 +236,8 @@ EarlyExit usage_error(std::string_view command, std::string_view text) {
 
 tl::expected<void, EarlyExit> parse_arguments(Command& command, const Words& arguments,
                                               std::span<const Command> others) {
-  Words words{command.name};
-  words.insert(words.end(), arguments.begin(), arguments.end());
-  words = declared_arguments(std::move(words));
-  words.erase(words.begin());
-
   WordSplitter splitter(command);
-  std::string error = splitter.split(with_assignments_split(command, with_missing_values(command, words)));
+  std::string error = splitter.split(with_assignments_split(command, with_missing_values(command, arguments)));
   if (splitter.asks_for_help()) return tl::unexpected(EarlyExit{command_help(command), ExitCode::held});
   if (command.passes_arguments_on) return {};
   withdraw_earlier_reports(command);

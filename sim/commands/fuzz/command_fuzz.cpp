@@ -21,11 +21,11 @@
 #include "kit/program_binding.h"
 #include "output/digest.h"
 #include "output/interrupt.h"
-#include "patterns/aliases.h"
 #include "run/invariants.h"
 #include "run/launch.h"
 #include "run/programs.h"
 #include "run/run.h"
+#include "scenario/migration/old_names.h"
 
 namespace orrery::cli {
 
@@ -180,6 +180,7 @@ std::string check_invariant(const std::string& name, const std::vector<Scenario>
     for (const InvariantFinding& invariant : Invariants(scenario).findings())
       if (std::ranges::count(names, invariant.name) == 0) names.push_back(invariant.name);
   if (name.empty() || std::ranges::count(names, name) > 0) return {};
+  if (const std::string note = migration::renaming_note(name); !note.empty()) return "--invariant: " + note;
   return fmt::format("--invariant: this system has no invariant {}{}", in_quotes(name),
                      suggestion(name, {names.begin(), names.end()}));
 }
@@ -187,7 +188,7 @@ std::string check_invariant(const std::string& name, const std::vector<Scenario>
 ExitCode shrink_variants(ShrinkOptions options, const FuzzInput& input) {
   if (options.uses_scenario_seed) options.seed = input.variants.front().seed;
   FuzzOutput output("shrink", options, input.text);
-  const std::string invariant(declared_name(NameCategory::invariant, options.invariant));
+  const std::string& invariant = options.invariant;
   if (const std::string wrong = check_invariant(invariant, input.variants); !wrong.empty())
     return refuse("shrink", wrong);
   if (const auto checked = output.check_destinations(); !checked) return refuse("shrink", checked.error());

@@ -9,7 +9,6 @@
 #include "commands/dispatch/help_text.h"
 #include "commands/help/manual.h"
 #include "commands/table.h"
-#include "patterns/aliases.h"
 #include "text/words.h"
 
 namespace orrery::cli {
@@ -116,8 +115,7 @@ std::string program_help(std::span<const Command> commands, bool is_full) {
 
 ExitCode help(const HelpOptions& options) {
   const std::vector<Command> commands = all_commands();
-  const auto command =
-      std::ranges::find(commands, declared_name(NameCategory::command, options.command), &Command::name);
+  const auto command = std::ranges::find(commands, options.command, &Command::name);
   if (options.command.empty())
     print(program_help(commands, options.all));
   else if (options.command == "manual")

@@ -10,6 +10,7 @@
 #include "run_file/event_json.h"
 #include "run_file/format.h"
 #include "scenario/diagnostics.h"
+#include "scenario/migration/old_names.h"
 
 namespace orrery::cli {
 
@@ -28,7 +29,7 @@ struct Filter {
 
   bool lets_pass(const RunFile& run, const Record& record) const {
     return (!node || record.node == *node || record.peer == *node) && (!kind || record.kind == *kind) &&
-           (name.empty() || has_name(run, record, name));
+           (name.empty() || run.name(record.name) == name);
   }
 };
 
@@ -58,6 +59,9 @@ tl::expected<Filter, std::string> make_filter(const RunFile& run, const LogOptio
       return tl::unexpected(fmt::format("--kind needs {}, found {}{}", one_of(kinds), in_quotes(options.kind),
                                         suggestion(options.kind, kinds)));
   }
+  for (const migration::NameKind kind : {migration::NameKind::event, migration::NameKind::fault})
+    if (migration::find_rename(kind, options.name) != nullptr && run.name(name_id(options.name)) != options.name)
+      return tl::unexpected("--name: " + migration::renaming_note(options.name));
   filter.name = options.name;
   filter.search = options.search;
   filter.all = options.all || filter.kind || !filter.name.empty();

@@ -11,7 +11,6 @@
 #include "run/state_text.h"
 #include "run_file/frame.h"
 #include "run_file/instances.h"
-#include "run_file/output_aliases.h"
 #include "text/json.h"
 
 namespace orrery::cli {
@@ -124,7 +123,7 @@ ExitCode state(const StateOptions& options) {
       const nlohmann::ordered_json json{{"time_ns", frame.time.nanoseconds()},
                                         {"event", static_cast<std::uint64_t>(frame.event)},
                                         {"nodes", std::move(list)}};
-      print(with_key_aliases(dump_json(json, 2)) + "\n");
+      print(dump_json(json, 2) + "\n");
       return ExitCode::held;
     }
     const Paint paint(wants_color(options.color));

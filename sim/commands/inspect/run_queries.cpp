@@ -8,11 +8,11 @@
 
 #include "commands/common/console.h"
 #include "core/value_text.h"
-#include "patterns/aliases.h"
 #include "run_file/damage.h"
 #include "run_file/event_json.h"
 #include "run_file/sqlite.h"
 #include "scenario/diagnostics.h"
+#include "scenario/migration/old_names.h"
 #include "text/json.h"
 
 namespace orrery::cli {
@@ -28,14 +28,10 @@ constexpr RecordKind kAskedKinds[] = {RecordKind::started,     RecordKind::crash
                                       RecordKind::fault_began, RecordKind::event,   RecordKind::reset};
 
 bool is_called(const RunFile& run, const Record& record, std::string_view name) {
-  return record_kind_text(record.kind) == name || has_name(run, record, name);
+  return record_kind_text(record.kind) == name || run.name(record.name) == name;
 }
 
 }  // namespace
-
-bool has_name(const RunFile& run, const Record& record, std::string_view name) {
-  return run.name(record.name) == (record.kind == RecordKind::event ? declared_name(NameCategory::event, name) : name);
-}
 
 nlohmann::ordered_json event_object(const RunFile& run, const run_file::Event& event) {
   return parse_json(event_json(run, event, run_file::EventTeller(run).tell(event).text));
@@ -123,6 +119,7 @@ tl::expected<RecordId, std::string> read_event(const RunFile& run, const std::st
   std::sort(known.begin(), known.end());
   known.erase(std::unique(known.begin(), known.end()), known.end());
   const bool exists = std::find(known.begin(), known.end(), name) != known.end();
+  if (const std::string note = migration::renaming_note(name); !exists && !note.empty()) return tl::unexpected(note);
   return tl::unexpected(fmt::format("there is no event {}{}{}", in_quotes(text),
                                     until ? fmt::format(" up to {}", to_text(*until)) : "",
                                     exists ? "" : suggestion(name, {known.begin(), known.end()})));

@@ -47,7 +47,5 @@ std::string event_line(const Columns& columns, const run_file::Event& event, con
 // The event as `orrery log --json` prints it.
 nlohmann::ordered_json event_object(const run_file::RunFile& run, const run_file::Event& event);
 
-// Whether the record has this name; events also match their aliases.
-bool has_name(const run_file::RunFile& run, const Record& record, std::string_view name);
 
 }  // namespace orrery::cli

@@ -16,7 +16,6 @@
 #include "export/stored_events.h"
 #include "patterns/event_sourcing/time_travel.h"
 #include "run/text_table.h"
-#include "run_file/output_aliases.h"
 #include "text/json.h"
 #include "text/quoted.h"
 
@@ -179,7 +178,7 @@ ExitCode replay(const ReplayOptions& options) {
     if (asked->position < static_cast<std::int64_t>(log.size()))
       log = log.first(static_cast<std::size_t>(asked->position) + 1);
     if (options.json && (log.empty() || !asked->stream)) {
-      print(with_key_aliases(dump_json(entities_json(*run, log), 2)) + "\n");
+      print(dump_json(entities_json(*run, log), 2) + "\n");
       return ExitCode::held;
     }
     if (log.empty()) {
@@ -200,7 +199,7 @@ ExitCode replay(const ReplayOptions& options) {
     if (options.json) {
       nlohmann::ordered_json list = nlohmann::ordered_json::array();
       for (const TravelStep& step : steps) list.push_back(step_json(*run, step));
-      print(with_key_aliases(dump_json(list, 2)) + "\n");
+      print(dump_json(list, 2) + "\n");
     } else {
       print_steps(*run, steps, Paint(wants_color(options.color)));
     }

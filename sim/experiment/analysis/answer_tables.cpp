@@ -20,7 +20,7 @@ Answer attainment_row(const Level& level, Attainment attainment) {
 
 Answer with_busiest(Answer row, const NamedGroup& busiest) {
   row["busiest"] = busiest.group.empty() ? Answer() : Answer(busiest.group);
-  row["utilisation"] = busiest.group.empty() ? Answer() : Answer(busiest.mean);
+  row["utilization"] = busiest.group.empty() ? Answer() : Answer(busiest.mean);
   return row;
 }
 

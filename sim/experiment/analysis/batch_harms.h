@@ -22,7 +22,7 @@ class BatchHarms {
   void add(const Experiment& experiment, const Store& store);
 
   const HarmTally& tally() const { return tally_; }
-  // "Invariants were violated in 5 of 5 runs: nothing-lost." Empty if all damage is accepted.
+  // "Invariants were violated in 5 of 5 runs: no-lost-writes." Empty if all damage is accepted.
   // Other unaccepted damage gets a sentence of the same form.
   std::string damage_text() const;
   const HarmNames& names() const { return names_; }

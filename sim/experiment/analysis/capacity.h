@@ -42,7 +42,7 @@ std::string_view limit_result_text(TargetLimit::Result result);
 // Along the factor of a search, or else the first numeric one, for each combination of the others.
 std::vector<TargetLimit> limits_of(const Experiment& experiment, const Summary& summary);
 
-// Of a condition on invariants: "nothing-lost is violated in 5 of 5 runs".
+// Of a condition on invariants: "no-lost-writes is violated in 5 of 5 runs".
 std::string invariants_result_text(const Condition& condition, const Summary& summary, std::size_t level);
 // "p99 latency of user at most 200 ms", "all invariants hold"
 std::string condition_text(const Experiment& experiment, const Condition& condition);

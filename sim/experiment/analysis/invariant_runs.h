@@ -31,7 +31,7 @@ InvariantTally named_invariants(const InvariantTally& tally, std::string_view na
 // Failed if any run violates a named invariant. Undecided if a run could not check one, or no run exercised any.
 // A system without invariants meets "all", as it does in an expectation.
 Verdict invariants_verdict(const InvariantTally& tally, std::string_view name);
-// The reason for that verdict: "nothing-lost is violated in 5 of 5 runs".
+// The reason for that verdict: "no-lost-writes is violated in 5 of 5 runs".
 std::string invariants_reason(const InvariantTally& tally, std::string_view name, std::size_t runs);
 
 }  // namespace orrery::experiment

@@ -13,6 +13,7 @@
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/fields.h"
 #include "scenario/language/language.h"
+#include "scenario/migration/migration.h"
 #include "text/quoted.h"
 
 namespace orrery::experiment {
@@ -201,10 +202,11 @@ tl::expected<Question, std::string> read_experiment(const std::string& path, boo
   }
   Reporter reporter;
   reporter.add_source(path, *text);
-  const auto root = parse_yaml(*text, reporter);
+  auto root = parse_yaml(*text, reporter);
   if (!root) return tl::unexpected(reporter.errors().str());
   const fs::path parent = fs::path(path).parent_path();
   LoadContext load{reporter, parent.empty() ? "." : parent.string()};
+  migration::migrate(*root, load.directory);
   Question question = QuestionReader(load, *root, path, is_tuned).read();
   if (reporter.has_errors()) return tl::unexpected(reporter.errors().str());
   const fs::path stem = fs::path(path).stem();

@@ -6,13 +6,13 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/checks/invariant_names.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/expectations/read_expectations.h"
 #include "scenario/language/language.h"
+#include "scenario/migration/old_names.h"
 
 namespace orrery::experiment {
 
@@ -78,6 +78,7 @@ tl::expected<void, std::string> check_invariants(const Experiment& experiment, c
       names.insert(std::move(one));
     if (names.contains(name)) return {};
   }
+  if (std::string note = migration::renaming_note(name); !note.empty()) return tl::unexpected(std::move(note));
   std::vector<std::string_view> known(names.begin(), names.end());
   known.push_back(kAllInvariants);
   return tl::unexpected(fmt::format("this system has no invariant {}; expected {}{}", in_quotes(name),
@@ -118,7 +119,7 @@ std::vector<Condition> add_target_measures(const std::vector<ConditionText>& tex
   std::vector<Condition> target;
   for (const ConditionText& text : texts) {
     if (!text.invariants.empty()) {
-      target.push_back({.invariants = std::string(declared_name(NameCategory::invariant, text.invariants))});
+      target.push_back({.invariants = text.invariants});
       continue;
     }
     auto measure = text.is_in_words ? std::ranges::find(asked, text.measure, &AskedMeasure::name) : asked.end();

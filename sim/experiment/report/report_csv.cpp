@@ -10,7 +10,6 @@
 #include "experiment/analysis/effect_rows.h"
 #include "experiment/planning/numeric_factors.h"
 #include "experiment/report/report.h"
-#include "run_file/output_aliases.h"
 #include "text/safe_text.h"
 
 namespace orrery::experiment {
@@ -192,10 +191,9 @@ std::string label_columns(const Experiment& experiment) {
 // A row for each run, one level after the other.
 void add_runs_csv(ReportFiles& files, const Experiment& experiment, const Store& store) {
   const NumberColumns numbers(experiment);
-  CsvAliases aliased("runs.csv");
   std::string line = csv_head(experiment) + ",seed,outcome,fingerprint";
   for (const Measure& measure : experiment.measures) line += "," + csv_cell(measure.text);
-  files.add("runs.csv", aliased(line + label_columns(experiment) + numbers.head + "\n"));
+  files.add("runs.csv", line + label_columns(experiment) + numbers.head + "\n");
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     std::vector<std::vector<SeedFigure>> figures;
     figures.reserve(experiment.measures.size());
@@ -212,7 +210,7 @@ void add_runs_csv(ReportFiles& files, const Experiment& experiment, const Store&
         line += cell;
         if (!experiment.measures[i].given_name.empty()) repeated += cell;
       }
-      files.append(aliased(fmt::format("{}{}{}\n", line, repeated, numbers.cells[level])));
+      files.append(fmt::format("{}{}{}\n", line, repeated, numbers.cells[level]));
     }
   }
 }
@@ -220,9 +218,8 @@ void add_runs_csv(ReportFiles& files, const Experiment& experiment, const Store&
 }  // namespace
 
 void add_csv_files(ReportFiles& files, const Experiment& experiment, const Summary& summary, const Store& store) {
-  files.add("summary.csv", CsvAliases("summary.csv")(summary_csv(experiment, summary)));
-  if (!experiment.published.empty())
-    files.add("published.csv", CsvAliases("published.csv")(published_csv(experiment, summary)));
+  files.add("summary.csv", summary_csv(experiment, summary));
+  if (!experiment.published.empty()) files.add("published.csv", published_csv(experiment, summary));
   if (experiment.levels.size() > 1) add_comparisons_csv(files, experiment, summary);
   if (!experiment.series.empty()) add_series_csv(files, experiment, summary);
   if (!summary.histograms.empty()) add_histograms_csv(files, experiment, summary);

@@ -103,7 +103,7 @@ constexpr std::string_view kOptionalSchema = R"(
 CREATE TABLE IF NOT EXISTS diagnoses ( -- what qualifies the figures of a run
   level INTEGER NOT NULL REFERENCES levels,
   seed INTEGER NOT NULL,
-  kind TEXT NOT NULL,              -- utilisation of a group, link_utilisation, queue_growth per second, or left_out
+  kind TEXT NOT NULL,              -- utilization of a group, link_utilization, queue_growth per second, or left_out
   subject TEXT NOT NULL,           -- a group; of left_out, the measure that omits this share of failed requests
   value REAL NOT NULL,
   PRIMARY KEY (level, seed, kind, subject)

@@ -14,7 +14,7 @@
 #include "input/installation.h"
 #include "output/interrupt.h"
 #include "run_file/journal_mode.h"
-#include "run_file/output_aliases.h"
+#include "scenario/migration/old_names.h"
 
 namespace orrery::experiment {
 
@@ -55,7 +55,8 @@ std::vector<Diagnosis> read_diagnoses(const Database& database, std::int64_t lev
   if (!has_table(database, "diagnoses")) return diagnoses;
   Statement rows(database, "SELECT seed, kind, subject, value FROM diagnoses WHERE seed BETWEEN ? AND ? AND level = ?");
   for_each_row(rows.bind(3, level), seeds, [&](std::uint64_t seed) {
-    diagnoses.push_back({std::string(rows.text(1)), std::string(rows.text(2)), rows.real(3), seed});
+    diagnoses.push_back({migration::current_name(migration::NameKind::metric, rows.text(1)), std::string(rows.text(2)),
+                         rows.real(3), seed});
   });
   return diagnoses;
 }
@@ -77,7 +78,6 @@ class Store::Impl {
     database().execute("PRAGMA synchronous = NORMAL");
     in_transaction(database(), [&] {
       extend_schema(database());
-      add_column_aliases(database());
       register_levels(experiment);
       for (const Measure& measure : experiment.measures) {
         if (measure.has_histogram()) histograms_.push_back(measures_.size());

@@ -244,7 +244,7 @@ MarkedLines load_knobs(const std::vector<DraftGroup>& groups) {
 std::string draft_yaml(const Draft& draft) {
   const DraftGroup& client = draft.groups.front();
   MarkedLines lines = {
-      {"orrery: 1"},
+      {"orrery: 2"},
       {"title: " + name_yaml(draft.title)},
       {fmt::format("result: Requests to {0} took {{p50 latency of {1}}} at p50, and {{p99 latency of {1}}} at p99.",
                    client.calls.front().group, client.name)},

@@ -105,14 +105,14 @@ const std::vector<Field> Ambassador::fields{kActive,
                                             calls::kProbesDone,
                                             calls::kProbesFailed};
 const std::vector<DomainEvent> Ambassador::events =
-    calls::events_with({kAccepted,           kForwarded,         kAnswered,        kProxyFailed,
-                        kProxyTimedOut,      kProxyOverflowed,   kCheckFailed,     kCheckPassed,
-                        kEndpointAdded,      kEndpointRemoved,   kEndpointWeighed, service::kErrorAnswered,
-                        kConnectionOpened,   kConnectionClosed,  kConnectFailed,   kCertificateIssued,
-                        kCertificateExpired, kPeerAuthenticated, kRequestDenied,   kUpstreamSucceeded,
+    calls::events_with({kAccepted,           kForwarded,         kAnswered,          kProxyFailed,
+                        kProxyTimedOut,      kProxyOverflowed,   kCheckFailed,       kCheckPassed,
+                        kEndpointAdded,      kEndpointRemoved,   kEndpointWeightSet, service::kErrorAnswered,
+                        kConnectionOpened,   kConnectionClosed,  kConnectFailed,     kCertificateIssued,
+                        kCertificateExpired, kPeerAuthenticated, kRequestDenied,     kUpstreamSucceeded,
                         kUpstreamFailed,     kStaleConnection,   kAttemptGranted});
 const std::vector<std::string_view> Ambassador::orders =
-    calls::orders_with({kAddEndpoint, kRemoveEndpoint, kWeighEndpoint, kRotateCertificate});
+    calls::orders_with({kAddEndpoint, kRemoveEndpoint, kSetEndpointWeight, kRotateCertificate});
 
 std::unique_ptr<Node> Ambassador::make(const ParameterValues& values) { return std::make_unique<Ambassador>(values); }
 
@@ -210,16 +210,16 @@ void Ambassador::on_reset(Context& ctx, NodeId peer) {
 void Ambassador::on_order(Context& ctx, const Order& order) {
   if (order.what == kRotateCertificate) return security_.rotate(ctx);
   const bool names_endpoint =
-      order.what == kAddEndpoint || order.what == kRemoveEndpoint || order.what == kWeighEndpoint;
+      order.what == kAddEndpoint || order.what == kRemoveEndpoint || order.what == kSetEndpointWeight;
   if (!names_endpoint) return route_.on_order(ctx, order);
   if (std::ranges::count(ctx.group(route_.target()), order.peer) == 0)
     return ctx.reject_order("the endpoint is not in the group that it calls");
-  if (order.what != kWeighEndpoint && endpoints_.is_member(order.peer) == (order.what == kAddEndpoint))
+  if (order.what != kSetEndpointWeight && endpoints_.is_member(order.peer) == (order.what == kAddEndpoint))
     return ctx.reject_order(order.what == kAddEndpoint ? "the endpoint is already in use"
                                                        : "the endpoint is already removed");
   if (order.what == kAddEndpoint) endpoints_.set_member(ctx, order.peer, true);
   if (order.what == kRemoveEndpoint) endpoints_.set_member(ctx, order.peer, false);
-  if (order.what == kWeighEndpoint) endpoints_.set_weight(ctx, order.peer, order.value);
+  if (order.what == kSetEndpointWeight) endpoints_.set_weight(ctx, order.peer, order.value);
 }
 
 // A later instance at the same node inherits neither the checks nor the connections.

@@ -69,13 +69,13 @@ using orrery::kCheckFailed;
 using orrery::kCheckPassed;
 
 // a: the weight by which it gets its share of the calls from now on.
-inline constexpr DomainEvent kEndpointWeighed{"endpoint_weighed", Tone::plain, Weight::story,
-                                              "sets the load-balancing weight of {peer} to {a}"};
+inline constexpr DomainEvent kEndpointWeightSet{"endpoint_weight_set", Tone::plain, Weight::story,
+                                                "sets the load-balancing weight of {peer} to {a}"};
 
 // An operator's orders (faults/configuration.h); peer: which endpoint.
 inline constexpr Name kAddEndpoint{"add-endpoint"};
 inline constexpr Name kRemoveEndpoint{"remove-endpoint"};
-inline constexpr Name kWeighEndpoint{"weigh-endpoint"};  // value: its weight from now on
+inline constexpr Name kSetEndpointWeight{"set-endpoint-weight"};  // value: its weight from now on
 
 inline constexpr Name kOverhead{"overhead"};           // what the proxy itself spends on a request
 inline constexpr Name kRouteTimeout{"route-timeout"};  // of a request that its host's processor works on

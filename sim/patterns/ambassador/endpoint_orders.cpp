@@ -34,8 +34,8 @@ FaultUndo strike_remove_endpoint(FaultEffects& effects, const FaultHit& hit, con
   return set_each(effects, hit, ambassador::kRemoveEndpoint);
 }
 
-FaultUndo strike_weigh_endpoint(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
-  return set_each(effects, hit, ambassador::kWeighEndpoint, options.integer("weight"));
+FaultUndo strike_set_endpoint_weight(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
+  return set_each(effects, hit, ambassador::kSetEndpointWeight, options.integer("weight"));
 }
 
 }  // namespace orrery

@@ -18,6 +18,6 @@ extern const Parameters weight_options;    // endpoint, weight
 
 FaultUndo strike_add_endpoint(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options);
 FaultUndo strike_remove_endpoint(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options);
-FaultUndo strike_weigh_endpoint(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options);
+FaultUndo strike_set_endpoint_weight(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options);
 
 }  // namespace orrery

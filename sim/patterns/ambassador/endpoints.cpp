@@ -40,7 +40,7 @@ void Endpoints::set_weight(Context& ctx, NodeId node, std::int64_t weight) {
   if (endpoint == nullptr || endpoint->weight == weight) return;
   endpoint->weight = weight;
   if (!endpoint->is_member) return;
-  ctx.record(kEndpointWeighed, node, weight);
+  ctx.record(kEndpointWeightSet, node, weight);
   tell_(ctx, *endpoint);
 }
 

@@ -55,7 +55,7 @@
   definition: Round robin in which each endpoint receives requests in proportion to its weight.
   synonyms: [WRR]
   related: [weighted load balancing]
-  see: [call.weights, weigh-endpoint]
+  see: [call.weights, set-endpoint-weight]
 - term: random load balancing
   definition: Load balancing that chooses an endpoint uniformly at random for each request.
   see: [call.balance, ambassador/two-choices]
@@ -378,7 +378,7 @@
 - term: slow start
   definition: >-
     In load balancing, gradually increasing the traffic to an endpoint that is new or has recovered.
-  see: [call.slow_start, weigh-endpoint]
+  see: [call.slow_start, set-endpoint-weight]
 - term: peak EWMA
   definition: >-
     Load balancing by each endpoint's requests in flight and a moving average of its latency that follows a peak at

@@ -54,7 +54,7 @@ ChangesArrive::ChangesArrive(const CheckedGroup& group)
 std::string ChangesArrive::name() const {
   return effect_ == ConsumerRole::Effect::relay   ? "all-relayed"
          : effect_ == ConsumerRole::Effect::calls ? "all-handled"
-                                                  : "all-shown";
+                                                  : "all-projected";
 }
 
 std::string ChangesArrive::claim() const {

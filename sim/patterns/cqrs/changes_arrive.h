@@ -1,4 +1,4 @@
-// The invariants all-shown, all-relayed and all-handled: every committed change reaches the read model, the relay's
+// The invariants all-projected, all-relayed and all-handled: every committed change reaches the read model, the relay's
 // topic or the event handler. The ledger says which changes are missing.
 //
 // In every run, a missing change is
@@ -44,7 +44,7 @@ class ChangesArrive final : public DataChecker {
   const EventPath path_;
   const bool keeps_key_order_;
   const bool reads_log_;  // of a store, all of it and in order
-  // The settings give up delivery across crashes. view-is-fold reports that loss while the faults go on.
+  // The settings give up delivery across crashes. view-matches-source reports that loss while the faults go on.
   const bool loses_at_crashes_;
   const Instant deployed_;  // nothing is expected earlier
   CheckedNodes instances_;

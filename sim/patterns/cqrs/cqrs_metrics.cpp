@@ -29,7 +29,7 @@ constexpr Metric kOfProjection[] = {
      .help = "Time that a restarted read model takes to catch up on the changes it missed. Restarts with nothing to "
              "catch up on are not counted",
      .caption = {"time[ for ] to catch up", Aggregation::so_far, Better::lower}},
-    {.name = "holes_remembered",
+    {.name = "gaps_tracked",
      .unit = MetricUnit::count,
      .help = "Peak number of missing sequence numbers in the change log that a read model remembered in order to check "
              "for them again later",
@@ -37,7 +37,7 @@ constexpr Metric kOfProjection[] = {
 };
 
 constexpr Metric kOfViews[] = {
-    {.name = "changes_shown",
+    {.name = "changes_applied",
      .unit = MetricUnit::count,
      .help = "Changes that read models applied and made visible to queries. Changes replayed to rebuild a read model "
              "are not counted",
@@ -58,7 +58,7 @@ constexpr Metric kOfRelays[] = {
      .counts = {cqrs::kRelayed},
      .summary = "figure",
      .caption = {"change~ published[ by ]"}},
-    {.name = "vain_reads",
+    {.name = "truncated_log_reads",
      .unit = MetricUnit::count,
      .help = "Times a relay failed to read changes from a store's log because the store had already deleted them",
      .counts = {cqrs::kPositionGone},
@@ -238,7 +238,7 @@ void ProjectionMeasure::follow_behind(const Record& record) {
 }
 
 std::optional<double> ProjectionMeasure::figure(std::string_view metric, std::string_view statistic) const {
-  if (metric != "holes_remembered") return statistic_of(histogram(metric), statistic);
+  if (metric != "gaps_tracked") return statistic_of(histogram(metric), statistic);
   double most = 0;
   for (const auto& [view, holes] : holes_) most = std::max(most, holes.maximum(end()));
   return most;

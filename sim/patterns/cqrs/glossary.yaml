@@ -33,7 +33,7 @@
     The process that applies a log of changes to a view, or the view that results.
   synonyms: [projector, denormalizer]
   related: [asynchronous projection]
-  see: [read-model, view-is-fold]
+  see: [read-model, view-matches-source]
 - term: materialized view
   definition: >-
     A stored, precomputed query result that is updated when its source changes.
@@ -85,7 +85,7 @@
   definition: >-
     Replicas may differ for a while, but converge once writes stop. It puts no bound on the delay.
   related: [eventually consistent, convergence, BASE, weak consistency]
-  see: [all-shown, stale_reads]
+  see: [all-projected, stale_reads]
 - term: stale read
   definition: >-
     A read that misses a write which was acknowledged before the read began.
@@ -117,7 +117,7 @@
   definition: >-
     A client never reads an older version of a value than one it has already seen.
   synonyms: [monotonic read, monotonic read consistency]
-  see: [client.session, reads_gone_back]
+  see: [client.session, non_monotonic_reads]
 - term: session token
   definition: >-
     The latest version that a client has seen, sent with each query so that a stale replica can wait or refuse.
@@ -133,7 +133,7 @@
     Creating a view again by replaying all changes, usually after a schema change or bug fix.
   synonyms: [view rebuild, reprojection]
   related: [reindexing, rebuilding]
-  see: [rebuild, rebuilt-is-live]
+  see: [rebuild, rebuild-caught-up]
 - term: idempotent projection
   definition: >-
     A projection that ignores a change it has already applied, typically by comparing versions.

@@ -25,9 +25,9 @@ namespace {
 
 std::vector<std::unique_ptr<Checker>> view_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
-  checkers.push_back(std::make_unique<ViewIsFold>(group));
+  checkers.push_back(std::make_unique<ViewMatchesSource>(group));
   checkers.push_back(std::make_unique<EntityOrder>(group));
-  checkers.push_back(std::make_unique<RebuiltIsLive>(group.nodes));
+  checkers.push_back(std::make_unique<RebuildCaughtUp>(group.nodes));
   checkers.push_back(
       std::make_unique<QueriesChangeNothing>(EventPath(*group.values, group.nodes.size()).store_nodes()));
   checkers.push_back(std::make_unique<ChangesArrive>(group));
@@ -38,7 +38,7 @@ std::vector<std::unique_ptr<Checker>> view_checkers(const CheckedGroup& group) {
 std::vector<std::unique_ptr<Checker>> relay_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
   checkers.push_back(std::make_unique<ChangesArrive>(group));
-  if (group.values->has("confirm_every")) checkers.push_back(std::make_unique<ConfirmedIsKept>(group.nodes));
+  if (group.values->has("confirm_every")) checkers.push_back(std::make_unique<ConfirmedIsCheckpointed>(group.nodes));
   return checkers;
 }
 

@@ -45,7 +45,7 @@ void EntityOrder::on_batch(const RecordBatch& batch) {
   }
 }
 
-void RebuiltIsLive::on_batch(const RecordBatch& batch) {
+void RebuildCaughtUp::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     const auto view = views_.position(record.node);
     if (!view || record.kind != RecordKind::event || record.name != kRebuildEnded.id()) continue;
@@ -71,7 +71,7 @@ void QueriesChangeNothing::on_batch(const RecordBatch& batch) {
   }
 }
 
-void ConfirmedIsKept::on_batch(const RecordBatch& batch) {
+void ConfirmedIsCheckpointed::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || record.name != kReadConfirmed.id() || !relays_.position(record.node))
       continue;

@@ -36,11 +36,11 @@ class EntityOrder final : public Checker {
 };
 
 // A view that was built anew is as far as the one whose place it takes. That each is the fold of its source up to its
-// position is for view-is-fold to say.
-class RebuiltIsLive final : public Checker {
+// position is for view-matches-source to say.
+class RebuildCaughtUp final : public Checker {
  public:
-  explicit RebuiltIsLive(std::vector<NodeId> views) : views_(std::move(views)) {}
-  std::string name() const override { return "rebuilt-is-live"; }
+  explicit RebuildCaughtUp(std::vector<NodeId> views) : views_(std::move(views)) {}
+  std::string name() const override { return "rebuild-caught-up"; }
   std::string claim() const override {
     return "A read model switches to a rebuilt copy of its data only after that copy has caught up with the old one";
   }
@@ -73,10 +73,10 @@ class QueriesChangeNothing final : public Checker {
 
 // A relay lets a store delete only what it will not need again: after a crash it goes on from the position on its own
 // disk.
-class ConfirmedIsKept final : public Checker {
+class ConfirmedIsCheckpointed final : public Checker {
  public:
-  explicit ConfirmedIsKept(std::vector<NodeId> relays) : relays_(std::move(relays)) {}
-  std::string name() const override { return "confirmed-is-kept"; }
+  explicit ConfirmedIsCheckpointed(std::vector<NodeId> relays) : relays_(std::move(relays)) {}
+  std::string name() const override { return "confirmed-is-checkpointed"; }
   std::string claim() const override {
     return "A relay never lets the store delete log entries that the relay would need after a restart";
   }

@@ -31,7 +31,7 @@ bool may_skip(const EventPath& path, const ParameterValues& view) {
 
 }  // namespace
 
-ViewIsFold::ViewIsFold(const CheckedGroup& group)
+ViewMatchesSource::ViewMatchesSource(const CheckedGroup& group)
     : path_(*group.values, group.nodes.size()),
       may_hold_back_(may_hold_back(path_)),
       may_skip_(may_skip(path_, *group.values)),
@@ -39,17 +39,17 @@ ViewIsFold::ViewIsFold(const CheckedGroup& group)
       stores_(path_.store_nodes()),
       shown_(views_.size()) {}
 
-std::string ViewIsFold::claim() const {
+std::string ViewMatchesSource::claim() const {
   return "A read model has applied each change exactly once, up to the point that it has reached in the change log. A "
          "key-value view may ignore a change that a later version has overtaken";
 }
 
-void ViewIsFold::on_start(const RunInfo& info) {
+void ViewMatchesSource::on_start(const RunInfo& info) {
   views_.on_start(info);
   commits_.on_start(info.nodes);
 }
 
-void ViewIsFold::on_batch(const RecordBatch& batch) {
+void ViewMatchesSource::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (stores_.position(record.node)) commits_.follow(record);
     if (may_skip_ && record.kind == RecordKind::event && record.name == pubsub::kMessageStored.id())
@@ -65,7 +65,7 @@ void ViewIsFold::on_batch(const RecordBatch& batch) {
   forget_applied();
 }
 
-void ViewIsFold::forget_applied() {
+void ViewMatchesSource::forget_applied() {
   constexpr std::size_t kInterval = 4096;
   const std::span<const Commit> all = commits_.commits();
   if (all.size() < 2 * commits_kept_ + kInterval) return;
@@ -76,7 +76,7 @@ void ViewIsFold::forget_applied() {
 }
 
 // check_count() needs only the ordinal, and check_end() only positions that a view has not applied.
-bool ViewIsFold::may_forget(const Commit& change) const {
+bool ViewMatchesSource::may_forget(const Commit& change) const {
   if (change.is_erased()) return true;
   bool is_applied = change.position == kNoPosition;
   for (const View& view : shown_)
@@ -87,7 +87,7 @@ bool ViewIsFold::may_forget(const Commit& change) const {
   return is_applied && change.ordinal == change.version;
 }
 
-void ViewIsFold::apply(std::size_t number, const Record& record) {
+void ViewMatchesSource::apply(std::size_t number, const Record& record) {
   const std::size_t found = commits_.index_of(record.b, record.c, record.peer);
   const Commit* change = found == kNoCommit ? nullptr : &commits_.commits()[found];
   Commit replayed;
@@ -107,7 +107,7 @@ void ViewIsFold::apply(std::size_t number, const Record& record) {
   view.passed[change->store] = std::max(view.passed[change->store], change->position);
 }
 
-void ViewIsFold::check_count(std::size_t number, const Record& record, const Commit* change) {
+void ViewMatchesSource::check_count(std::size_t number, const Record& record, const Commit* change) {
   const std::int64_t changes = record.a;
   const std::int64_t entity = record.b;
   const std::int64_t version = record.c;
@@ -131,7 +131,7 @@ void ViewIsFold::check_count(std::size_t number, const Record& record, const Com
                       changes, changes == 1 ? "" : "s", entity, version, changes > least ? "applied twice" : "missed"));
 }
 
-void ViewIsFold::on_finish(Instant end) {
+void ViewMatchesSource::on_finish(Instant end) {
   commits_.finish();
   for (std::size_t number = 0; number < shown_.size(); ++number) {
     for (const auto& [entity, change] : commits_.forgotten()) check_end(number, change, end);
@@ -140,7 +140,7 @@ void ViewIsFold::on_finish(Instant end) {
 }
 
 // The latest changes may still fill a gap. An entity that the view does not show may belong to another instance.
-void ViewIsFold::check_end(std::size_t number, const Commit& change, Instant end) {
+void ViewMatchesSource::check_end(std::size_t number, const Commit& change, Instant end) {
   const View& view = shown_[number];
   const std::int64_t* shown = view.versions.find(CommitHistory::key_of(change.store, change.entity));
   if (change.is_erased() || shown == nullptr || end - change.time <= Duration::seconds(1)) return;

@@ -16,11 +16,11 @@
 namespace orrery {
 
 // Each entity of a view is reported at most once.
-class ViewIsFold final : public Checker {
+class ViewMatchesSource final : public Checker {
  public:
-  explicit ViewIsFold(const CheckedGroup& group);
+  explicit ViewMatchesSource(const CheckedGroup& group);
 
-  std::string name() const override { return "view-is-fold"; }
+  std::string name() const override { return "view-matches-source"; }
   std::string claim() const override;
   std::string counts() const override { return "every change that a read model applies"; }
   std::vector<NodeId> also_observes() const override { return path_.store_nodes(); }

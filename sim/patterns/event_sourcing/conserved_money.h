@@ -1,5 +1,5 @@
 // Money that leaves an account reaches another or comes back, and does so once. Money that stays in transit for ever is
-// no violation: `money_under_way` counts it.
+// no violation: `money_in_transit` counts it.
 //
 // A transfer is named by the operation that sent the money. An event handler's credit is an operation of its own, which
 // event_calls_begun links to the transfer. The two halves of a transfer may be in different stores.

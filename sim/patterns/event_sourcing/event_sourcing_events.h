@@ -31,8 +31,8 @@ inline constexpr DomainEvent kSnapshotKept{"snapshot_kept", Tone::plain, Weight:
 inline constexpr DomainEvent kTruncated{"truncated", Tone::plain, Weight::detail,
                                         "truncates stream {a} before version {b}, deleting {c} event{s}"};
 // A stream is closed for good: its events are removed, and it takes no more. a: the stream, c: how many are gone.
-inline constexpr DomainEvent kBuried{"buried", Tone::failing, Weight::story,
-                                     "permanently deletes stream {a} and its {c} event{s}"};
+inline constexpr DomainEvent kStreamDeleted{"stream_deleted", Tone::failing, Weight::story,
+                                            "permanently deletes stream {a} and its {c} event{s}"};
 
 // A subscription begins, or goes on after a crash. peer: the event handler that asked first, a: the position, b: the
 // events before the end of the log that it is about to read.

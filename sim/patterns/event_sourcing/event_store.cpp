@@ -57,10 +57,10 @@ const Parameters EventStore::parameters = with_subscriptions({
 });
 const std::vector<Field> EventStore::fields{kLogEnd};
 const std::vector<DomainEvent> EventStore::events = with_stored_events(
-    {kAppendConflicted, kAppendRepeated, store::kLogRecovered, kSnapshotKept, kTruncated, kBuried, kSubscriptionBegan,
-     kEventsMissed, kEventRetried, kEventParked, kAnswerLate, service::kEffectApplied});
+    {kAppendConflicted, kAppendRepeated, store::kLogRecovered, kSnapshotKept, kTruncated, kStreamDeleted,
+     kSubscriptionBegan, kEventsMissed, kEventRetried, kEventParked, kAnswerLate, service::kEffectApplied});
 const std::vector<std::string_view> EventStore::orders{kReplayParked.text(), kTruncateStream.text(),
-                                                       kBuryStream.text()};
+                                                       kDeleteStream.text()};
 
 std::unique_ptr<Node> EventStore::make(const ParameterValues& values) { return std::make_unique<EventStore>(values); }
 
@@ -143,7 +143,7 @@ void EventStore::on_order(Context& ctx, const Order& order) {
   if (order.what == kReplayParked) return replay_parked(ctx);
   const StreamOrder asked = StreamOrder::of(order.value);
   const std::int64_t version = log_.version(asked.stream);
-  const Cut cut{asked.stream, std::max<std::int64_t>(1, version + 1 - asked.keep), order.what == kBuryStream};
+  const Cut cut{asked.stream, std::max<std::int64_t>(1, version + 1 - asked.keep), order.what == kDeleteStream};
   if (version == 0) return ctx.reject_order("the stream does not exist");
   if (log_.state(cut.key) == EventLog::StreamState::buried) return ctx.reject_order("the stream is already deleted");
   if (!cut.is_buried && cut.first <= log_.first_version(cut.key))
@@ -343,7 +343,7 @@ void EventStore::carry_out(Context& ctx, const Cut& cut) {
   }
   const std::int64_t gone = log_.scavenge(cut.key);
   if (cut.is_buried)
-    ctx.record(kBuried, kNoNode, cut.key, 0, gone);
+    ctx.record(kStreamDeleted, kNoNode, cut.key, 0, gone);
   else if (gone > 0)
     ctx.record(kTruncated, kNoNode, cut.key, log_.first_version(cut.key), gone);
 }

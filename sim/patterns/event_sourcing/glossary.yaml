@@ -22,7 +22,7 @@
   definition: >-
     A log in which entries are added at the end and never modified.
   related: [event log, append-only, immutability, immutable event, log, commit log]
-  see: [unchanged-past]
+  see: [immutable-log]
 - term: aggregate
   definition: >-
     An entity, such as an account, whose business rules are enforced as a unit. Each aggregate has its own event stream.
@@ -32,7 +32,7 @@
   definition: >-
     A condition that every state of an aggregate must satisfy, such as a non-negative balance.
   synonyms: [business invariant, domain invariant]
-  see: [sound-entities]
+  see: [valid-aggregates]
 - term: command handler
   definition: >-
     A component that loads an aggregate, validates a command against its state and appends the resulting events.
@@ -157,7 +157,7 @@
   definition: >-
     Deleting a stream permanently, so that it accepts no further events.
   related: [stream deletion]
-  see: [bury-stream]
+  see: [delete-stream]
 - term: saga
   definition: >-
     A business process made of local transactions. If a step is rejected, compensating transactions undo the earlier
@@ -343,7 +343,7 @@
     Erasing personal data in an immutable log by destroying its encryption key. Orrery can only truncate or delete a
     stream.
   related: [right to be forgotten, GDPR]
-  see: [bury-stream]
+  see: [delete-stream]
 - term: durable execution
   type: not-modelled
   definition: >-

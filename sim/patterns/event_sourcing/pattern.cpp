@@ -29,9 +29,9 @@ std::vector<NodeId> tied(const CheckedGroup& group, std::string_view parameter) 
 std::vector<std::unique_ptr<Checker>> checkers_of_store(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
   checkers.push_back(std::make_unique<DenseVersions>(group.nodes));
-  checkers.push_back(std::make_unique<UnchangedPast>(group.nodes));
+  checkers.push_back(std::make_unique<ImmutableLog>(group.nodes));
   checkers.push_back(std::make_unique<FaithfulSnapshots>(group.nodes));
-  checkers.push_back(std::make_unique<SoundEntities>(group.nodes));
+  checkers.push_back(std::make_unique<ValidAggregates>(group.nodes));
   checkers.push_back(
       std::make_unique<ConservedMoney>(group.nodes, ConservedMoney::parties_in(system_of(*group.values))));
   return checkers;
@@ -106,8 +106,8 @@ const std::vector<NodeKind>& kinds() {
                   "deletes the events before a snapshot"},
                  {LossCause::gone, 200, "truncated", "", "", "deleted",
                   "deletes events that were not delivered[ (truncate-stream)]"},
-                 {LossCause::gone, 200, "buried", "", "", "deleted",
-                  "deletes events that were not delivered[ (bury-stream)]"}}},
+                 {LossCause::gone, 200, "stream_deleted", "", "", "deleted",
+                  "deletes events that were not delivered[ (delete-stream)]"}}},
       {.name = "command-handler",
        .pattern = "event-sourcing",
        .help = "Executes commands. It replays the events of an aggregate (an entity such as an account), checks the "
@@ -214,15 +214,15 @@ constexpr FaultVerb kOrders[] = {
               .order = event_sourcing::kTruncateStream,
               .example = "ledger",
               .offers = &kTruncateStreamOffers},
-    FaultVerb{.name = event_sourcing::kBuryStream,
+    FaultVerb{.name = event_sourcing::kDeleteStream,
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &event_sourcing::bury_options,
               .help = "Admin command: permanently delete one entity's event stream, like a hard delete in KurrentDB. "
                       "Later appends to that stream are rejected",
-              .strike = event_sourcing::strike_bury_stream,
+              .strike = event_sourcing::strike_delete_stream,
               .may_draw = runs,
-              .order = event_sourcing::kBuryStream,
+              .order = event_sourcing::kDeleteStream,
               .example = "ledger",
               .offers = &kBuryStreamOffers}};
 

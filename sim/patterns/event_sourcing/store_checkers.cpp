@@ -40,7 +40,7 @@ void DenseVersions::on_store(const Record& record, CommitHistory::Update update)
   latest = event.version;
 }
 
-void UnchangedPast::on_store(const Record& record, CommitHistory::Update update) {
+void ImmutableLog::on_store(const Record& record, CommitHistory::Update update) {
   if (update.kind != CommitHistory::Update::recovered) return;
   exercise();
   Digest past;
@@ -77,7 +77,7 @@ void FaithfulSnapshots::fold(const StoredEvent& event) {
   }
 }
 
-void SoundEntities::on_store(const Record& record, CommitHistory::Update update) {
+void ValidAggregates::on_store(const Record& record, CommitHistory::Update update) {
   if (update.kind == CommitHistory::Update::recovered) entities_ = FoldedLog(history().log(record.node));
   if (update.kind != CommitHistory::Update::appended) return;
   const Commit& commit = history().commits().back();

@@ -49,10 +49,10 @@ class DenseVersions final : public LogChecker {
 };
 
 // A store that comes back from a crash has the events that it had, and not others.
-class UnchangedPast final : public LogChecker {
+class ImmutableLog final : public LogChecker {
  public:
   using LogChecker::LogChecker;
-  std::string name() const override { return "unchanged-past"; }
+  std::string name() const override { return "immutable-log"; }
   std::string claim() const override {
     return "The events that a store recovers after a crash are identical to those it wrote";
   }
@@ -83,10 +83,10 @@ class FaithfulSnapshots final : public LogChecker {
 };
 
 // No event brings an entity into a state that the rules of its kind forbid: whoever wrote it had decided on that state.
-class SoundEntities final : public LogChecker {
+class ValidAggregates final : public LogChecker {
  public:
   using LogChecker::LogChecker;
-  std::string name() const override { return "sound-entities"; }
+  std::string name() const override { return "valid-aggregates"; }
   std::string claim() const override {
     return "No event breaks the business rule of the entity that it changes: an account balance never falls below 0";
   }

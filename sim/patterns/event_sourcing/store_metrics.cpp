@@ -63,7 +63,7 @@ constexpr Metric kOfStores[] = {
              "(delivery.deadline) had expired",
      .counts = kAnswerLate,
      .caption = {"late response~ ignored[ by ]", Aggregation::total, Better::lower}},
-    {.name = "money_under_way",
+    {.name = "money_in_transit",
      .unit = MetricUnit::count,
      .help = "Money still in transit at the end of the measured period: taken from the sending account, but neither "
              "paid to the receiving account nor refunded",
@@ -182,9 +182,9 @@ void StoreMeasure::on_event(const Record& event) {
 std::optional<double> StoreMeasure::figure(std::string_view metric, std::string_view statistic) const {
   if (metric == "events_stored") return stored_.total();
   if (metric == "events_missed") return missed_.total();
-  if (metric != "money_under_way" && metric != "orders_unshipped") return EventMeasure::figure(metric, statistic);
+  if (metric != "money_in_transit" && metric != "orders_unshipped") return EventMeasure::figure(metric, statistic);
   if (!has_begun(window(), end())) return std::nullopt;
-  return static_cast<double>(metric == "money_under_way" ? sagas_.totals().coins : sagas_.totals().orders);
+  return static_cast<double>(metric == "money_in_transit" ? sagas_.totals().coins : sagas_.totals().orders);
 }
 
 void HandlerMeasure::on_event(const Record& event) {

@@ -11,7 +11,7 @@ namespace orrery {
 namespace event_sourcing {
 
 inline constexpr Name kUpgrade{"upgrade"}, kReplayParked{"replay-parked"}, kTruncateStream{"truncate-stream"},
-    kBuryStream{"bury-stream"};
+    kDeleteStream{"delete-stream"};
 
 // Which stream an order is about, and how many of its latest events stay. An order bears one number.
 struct StreamOrder {
@@ -39,8 +39,8 @@ inline FaultUndo strike_replay_parked(FaultEffects& effects, const FaultHit& hit
 inline FaultUndo strike_truncate_stream(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
   return tell(effects, hit, kTruncateStream, StreamOrder{options.integer("stream"), options.integer("keep")}.number());
 }
-inline FaultUndo strike_bury_stream(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
-  return tell(effects, hit, kBuryStream, StreamOrder{options.integer("stream")}.number());
+inline FaultUndo strike_delete_stream(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
+  return tell(effects, hit, kDeleteStream, StreamOrder{options.integer("stream")}.number());
 }
 
 }  // namespace event_sourcing

@@ -119,8 +119,8 @@ inline constexpr DomainEvent kPartitionGivenUp{"partition_given_up", Tone::undec
                                                "releases partition {a}"};
 // Where it was to go on the topic has deleted the messages. a: partition, b: how many it passes by, c: from where it
 // goes on.
-inline constexpr DomainEvent kPositionDeleted{"position_deleted", Tone::failing, Weight::story,
-                                              "skips {b} message{s} of partition {a}: its offset is past retention"};
+inline constexpr DomainEvent kOffsetOutOfRange{"offset_out_of_range", Tone::failing, Weight::story,
+                                               "skips {b} message{s} of partition {a}: its offset is past retention"};
 // Precedes partition_taken. peer: the coordinator, a: partition, b: 1 for `start_from: latest`, c: the expired offset.
 inline constexpr DomainEvent kOffsetReset{
     "offset_reset", Tone::failing, Weight::story,
@@ -136,7 +136,7 @@ inline constexpr DomainEvent kMessageDone{"message_done", Tone::plain, Weight::d
 inline constexpr DomainEvent kResultPublished{"result_published", Tone::plain, Weight::detail,
                                               "publishes the result of {peer}'s message {op}"};
 // The work that it has begun takes longer than a member may stay away. a: messages that are left of it.
-inline constexpr DomainEvent kStayedTooLong{"stayed_too_long", Tone::failing, Weight::story,
-                                            "leaves its group: processing exceeded max_poll_interval"};
+inline constexpr DomainEvent kPollIntervalExceeded{"poll_interval_exceeded", Tone::failing, Weight::story,
+                                                   "leaves its group: processing exceeded max_poll_interval"};
 
 }  // namespace orrery::pubsub

@@ -45,9 +45,9 @@ std::vector<std::unique_ptr<Checker>> subscriber_checkers(const CheckedGroup& gr
     checkers.push_back(std::make_unique<KeyOrder>(group.nodes, topic, has_own));
     return checkers;
   }
-  checkers.push_back(std::make_unique<HandOuts>(group.nodes, topic,
-                                                is_pushed ? 0 : group.values->integer("max_outstanding"), has_own));
-  checkers.push_back(std::make_unique<NoneLeftOut>(group.nodes, topic, has_own));
+  checkers.push_back(std::make_unique<DeliveryLimits>(
+      group.nodes, topic, is_pushed ? 0 : group.values->integer("max_outstanding"), has_own));
+  checkers.push_back(std::make_unique<NoSkippedMessages>(group.nodes, topic, has_own));
   return checkers;
 }
 

@@ -197,14 +197,15 @@ void CommittedReads::on_begun(const Record& begun) {
   }
 }
 
-HandOuts::HandOuts(std::vector<NodeId> subscribers, NodeId topic, std::int64_t outstanding_max, bool has_own)
+DeliveryLimits::DeliveryLimits(std::vector<NodeId> subscribers, NodeId topic, std::int64_t outstanding_max,
+                               bool has_own)
     : subscribers_(std::move(subscribers)),
       topic_(topic),
       outstanding_max_(outstanding_max),
       has_own_(has_own),
       outstanding_(subscribers_.size()) {}
 
-void HandOuts::on_batch(const RecordBatch& batch) {
+void DeliveryLimits::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind == RecordKind::crashed && record.node == topic_) forget(State::acknowledged);
     if (has_new_disk(record) && record.node == topic_) forget(State::confirmed);
@@ -214,28 +215,28 @@ void HandOuts::on_batch(const RecordBatch& batch) {
 }
 
 // What is out, and what was acknowledged up to this state, can be handed out again.
-void HandOuts::forget(State up_to) {
+void DeliveryLimits::forget(State up_to) {
   std::fill(outstanding_.begin(), outstanding_.end(), 0);
   leases_.clear();
   for (auto& [subscription, states] : states_)
     std::ranges::replace_if(states, [&](State state) { return state <= up_to; }, State::free);
 }
 
-void HandOuts::detach(std::size_t subscriber) {
+void DeliveryLimits::detach(std::size_t subscriber) {
   outstanding_[subscriber] = 0;
   for (auto& [of, lease] : leases_)
     if (lease.holder == subscriber) lease.is_detached = true;
 }
 
-void HandOuts::on_event(const Record& event, std::size_t subscriber) {
+void DeliveryLimits::on_event(const Record& event, std::size_t subscriber) {
   if (event.name == kSought.id()) return forget(State::confirmed);
   if (event.name == kLeasesDetached.id()) return detach(subscriber);
-  const bool ends_lease = event.name == kAcknowledged.id() || event.name == kTakenBack.id();
-  if (!ends_lease && event.name != kHandedOut.id() && event.name != kAcknowledgementKept.id()) return;
+  const bool ends_lease = event.name == kAcknowledged.id() || event.name == kMessageRequeued.id();
+  if (!ends_lease && event.name != kMessageDelivered.id() && event.name != kAcknowledgementKept.id()) return;
   const std::size_t subscription = has_own_ ? subscriber : 0, offset = static_cast<std::size_t>(event.c);
   std::vector<State>& states = states_[subscription];
   if (offset >= states.size()) states.resize(offset + 1);
-  if (event.name == kHandedOut.id()) {
+  if (event.name == kMessageDelivered.id()) {
     hand_out(event, subscriber, std::exchange(states[offset], State::out));
     leases_[{subscription, offset}] = {subscriber};
   } else if (!ends_lease) {
@@ -247,7 +248,7 @@ void HandOuts::on_event(const Record& event, std::size_t subscriber) {
   }
 }
 
-void HandOuts::hand_out(const Record& handed_out, std::size_t subscriber, State state) {
+void DeliveryLimits::hand_out(const Record& handed_out, std::size_t subscriber, State state) {
   exercise();
   if (state != State::free)
     violate(handed_out, fmt::format("{} is sent message {}, which {}", subscribers_.name(subscriber), handed_out.a,
@@ -257,10 +258,10 @@ void HandOuts::hand_out(const Record& handed_out, std::size_t subscriber, State 
                                     subscribers_.name(subscriber), outstanding_[subscriber], outstanding_max_));
 }
 
-NoneLeftOut::NoneLeftOut(std::vector<NodeId> subscribers, NodeId topic, bool has_own)
+NoSkippedMessages::NoSkippedMessages(std::vector<NodeId> subscribers, NodeId topic, bool has_own)
     : subscribers_(std::move(subscribers)), topic_(topic), has_own_(has_own) {}
 
-void NoneLeftOut::on_batch(const RecordBatch& batch) {
+void NoSkippedMessages::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.node != topic_) continue;
     if (has_new_disk(record)) subscriptions_.clear();
@@ -274,12 +275,12 @@ void NoneLeftOut::on_batch(const RecordBatch& batch) {
       subscription.has_sought = true;
       subscription.next.reset();
     }
-    if (record.name == kHandedOut.id()) hand_out(record, subscription);
+    if (record.name == kMessageDelivered.id()) hand_out(record, subscription);
   }
 }
 
 // The lost writes may include a seek. The subscription then resumes where it was before.
-void NoneLeftOut::on_crash(bool has_lost_writes) {
+void NoSkippedMessages::on_crash(bool has_lost_writes) {
   for (auto& [number, subscription] : subscriptions_) {
     if (!std::exchange(subscription.has_sought, false) || !has_lost_writes) continue;
     subscription.deleted_to = subscription.reached;
@@ -287,7 +288,7 @@ void NoneLeftOut::on_crash(bool has_lost_writes) {
   }
 }
 
-void NoneLeftOut::hand_out(const Record& handed_out, Subscription& subscription) {
+void NoSkippedMessages::hand_out(const Record& handed_out, Subscription& subscription) {
   const std::int64_t offset = handed_out.c, next = subscription.next.value_or(offset);
   if (offset < std::max(next, subscription.deleted_to)) return;
   exercise();
@@ -318,15 +319,15 @@ void KeyOrder::on_event(const Record& event, Subscription& subscription) {
     call_back(*failed, subscription);
   if (event.name == kSought.id()) subscription = {};
   const std::int64_t offset = event.c;
-  if (event.name == kLinedUp.id()) keys_.set({offset}, {event.b});
+  if (event.name == kMessageQueued.id()) keys_.set({offset}, {event.b});
   const auto key = keys_.find({offset});
   if (!key || event.name == kSought.id()) return;
   Line& line = subscription.lines[key->front()];
-  if (event.name == kLinedUp.id()) {
+  if (event.name == kMessageQueued.id()) {
     line[offset] = State::waiting;
-  } else if (event.name == kHandedOut.id()) {
+  } else if (event.name == kMessageDelivered.id()) {
     hand_out(event, offset, line);
-  } else if (event.name == kTakenBack.id()) {
+  } else if (event.name == kMessageRequeued.id()) {
     subscription.failed = offset;
   } else if (event.name == kAcknowledged.id() || event.name == kExpired.id() || is_put_aside) {
     line[offset] = is_put_aside ? State::put_aside : State::settled;
@@ -350,7 +351,7 @@ void KeyOrder::hand_out(const Record& handed_out, std::int64_t offset, Line& lin
   line[offset] = State::out;
 }
 
-void SessionsKept::on_batch(const RecordBatch& batch) {
+void SessionDelivery::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended) follow_fault(record);
     // What the network loses comes with the next connection.
@@ -375,13 +376,13 @@ void SessionsKept::on_batch(const RecordBatch& batch) {
 }
 
 // An outdated save loses messages, repeats others and reuses packet ids that the client may still hold.
-void SessionsKept::on_restored() {
+void SessionDelivery::on_restored() {
   if (std::exchange(is_saved_, false)) return;
   for (auto& [name, session] : sessions_)
     session = {.expected = {}, .received = {}, .owes = {}, .is_rolled_back = true};
 }
 
-void SessionsKept::on_connected(const Record& connected) {
+void SessionDelivery::on_connected(const Record& connected) {
   broker_ = connected.node;
   names_[connected.peer] = connected.b;
   if (connected.a == 0) sessions_.erase(connected.b);
@@ -391,14 +392,14 @@ void SessionsKept::on_connected(const Record& connected) {
 }
 
 // An operator's order strikes and is over.
-void SessionsKept::follow_fault(const Record& record) {
+void SessionDelivery::follow_fault(const Record& record) {
   judge(record.time);
   quiet_since_ = record.time;
   const FaultVerb* verb = find_general_verb(NameId{static_cast<std::uint32_t>(record.a)});
   if (verb != nullptr && verb->lasting) faults_ += record.kind == RecordKind::fault_began ? 1 : -1;
 }
 
-void SessionsKept::judge(Instant now) {
+void SessionDelivery::judge(Instant now) {
   constexpr Duration kPatience = Duration::seconds(5);  // more than any way to a client and back takes
   if (faults_ > 0) return;
   for (auto& [name, session] : sessions_) {
@@ -410,9 +411,9 @@ void SessionsKept::judge(Instant now) {
   }
 }
 
-void SessionsKept::on_finish(Instant end) { judge(end); }
+void SessionDelivery::on_finish(Instant end) { judge(end); }
 
-void SessionsKept::on_received(const Record& received) {
+void SessionDelivery::on_received(const Record& received) {
   Session& session = sessions_[names_[received.node]];
   session.owes.reset();
   const auto found = std::find_if(session.expected.begin(), session.expected.end(),
@@ -432,10 +433,10 @@ void SessionsKept::on_received(const Record& received) {
   session.expected.erase(session.expected.begin(), std::next(found));
 }
 
-CommittedIsKept::CommittedIsKept(std::vector<NodeId> brokers)
+CommittedIsDurable::CommittedIsDurable(std::vector<NodeId> brokers)
     : brokers_(std::move(brokers)), has_lost_writes_(brokers_.size()) {}
 
-void CommittedIsKept::on_batch(const RecordBatch& batch) {
+void CommittedIsDurable::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     const auto broker = brokers_.position(record.node);
     if (!broker) continue;
@@ -447,7 +448,7 @@ void CommittedIsKept::on_batch(const RecordBatch& batch) {
   }
 }
 
-void CommittedIsKept::on_elected(const Record& event) {
+void CommittedIsDurable::on_elected(const Record& event) {
   auto& [epochs, latest_led] = partitions_[event.a];
   if (event.b > 1) exercise();
   Epoch elected{event.node, event.c, has_lost_writes_[*brokers_.position(event.node)]};
@@ -463,7 +464,7 @@ void CommittedIsKept::on_elected(const Record& event) {
   latest_led[event.node] = event.b;
 }
 
-void CommittedIsKept::on_committed(const Record& event) {
+void CommittedIsDurable::on_committed(const Record& event) {
   auto& [epochs, latest_led] = partitions_[event.a];
   const auto own = epochs.find(latest_led[event.node]);
   if (own == epochs.end()) return;
@@ -471,7 +472,7 @@ void CommittedIsKept::on_committed(const Record& event) {
   for (auto later = std::next(own); later != epochs.end(); ++later) check(event, own->second, later->second);
 }
 
-void CommittedIsKept::check(const Record& event, Epoch& earlier, Epoch& later) {
+void CommittedIsDurable::check(const Record& event, Epoch& earlier, Epoch& later) {
   if (earlier.committed <= later.start) return;
   const std::int64_t committed = std::exchange(earlier.committed, later.start);
   if (std::exchange(later.is_reported, true)) return;

@@ -125,11 +125,11 @@ class CommittedReads final : public Checker {
 
 // A topic that hands messages out keeps to flow control, and hands none out that is acknowledged or still out. A crash
 // makes it forget acknowledgements, but none that it has confirmed.
-class HandOuts final : public Checker {
+class DeliveryLimits final : public Checker {
  public:
   // `outstanding_max`: of one subscriber. `has_own`: whether each has a subscription of its own.
-  HandOuts(std::vector<NodeId> subscribers, NodeId topic, std::int64_t outstanding_max, bool has_own);
-  std::string name() const override { return "hand-outs"; }
+  DeliveryLimits(std::vector<NodeId> subscribers, NodeId topic, std::int64_t outstanding_max, bool has_own);
+  std::string name() const override { return "delivery-limits"; }
   std::string claim() const override {
     return "A topic respects a subscriber's limit on unacknowledged messages. It does not resend a message while "
            "waiting for its acknowledgement. It resends an acknowledged message only after a rewind (seek) or a topic "
@@ -161,10 +161,10 @@ class HandOuts final : public Checker {
 
 // Messages are handed out for the first time in the order in which they were published, and only what is too old is
 // left out.
-class NoneLeftOut final : public Checker {
+class NoSkippedMessages final : public Checker {
  public:
-  NoneLeftOut(std::vector<NodeId> subscribers, NodeId topic, bool has_own);
-  std::string name() const override { return "none-left-out"; }
+  NoSkippedMessages(std::vector<NodeId> subscribers, NodeId topic, bool has_own);
+  std::string name() const override { return "no-skipped-messages"; }
   std::string claim() const override {
     return "A subscription receives every message published after it was created, except messages that expire or do "
            "not match its filter";
@@ -227,10 +227,10 @@ class KeyOrder final : public Checker {
 // The sessions of an MQTT broker: what is queued for a client with QoS 1 or 2 comes to it, in order; with QoS 2 once.
 // What it still had to come is sent as soon as the client is back (section 4.4), and begins to arrive before long on a
 // connection that nothing disturbs.
-class SessionsKept final : public Checker {
+class SessionDelivery final : public Checker {
  public:
-  explicit SessionsKept(std::vector<NodeId> clients) : clients_(std::move(clients)) {}
-  std::string name() const override { return "sessions-kept"; }
+  explicit SessionDelivery(std::vector<NodeId> clients) : clients_(std::move(clients)) {}
+  std::string name() const override { return "session-delivery"; }
   std::string claim() const override {
     return "Within an MQTT session, the client receives queued messages in order: at least once at QoS 1 and exactly "
            "once at QoS 2. This does not apply to sessions that a crashed broker restores from an earlier save";
@@ -268,10 +268,10 @@ class SessionsKept final : public Checker {
 
 // What is committed is in the log of every later leader, as long as one copy that was in sync has not lost its disk's
 // latest writes. A deposed leader can commit after its successor's election, so both orders are checked.
-class CommittedIsKept final : public Checker {
+class CommittedIsDurable final : public Checker {
  public:
-  explicit CommittedIsKept(std::vector<NodeId> brokers);
-  std::string name() const override { return "committed-is-kept"; }
+  explicit CommittedIsDurable(std::vector<NodeId> brokers);
+  std::string name() const override { return "committed-is-durable"; }
   std::string claim() const override {
     return "A new partition leader has every message that earlier leaders committed (Kafka's KIP-101)";
   }

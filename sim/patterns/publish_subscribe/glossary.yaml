@@ -67,7 +67,7 @@
   definition: "A delivery guarantee under which a message is never lost but may be processed more than once."
   synonyms: [at-least-once delivery]
   related: [guaranteed delivery, QoS 1]
-  see: [consumer.commit, handled_again]
+  see: [consumer.commit, reprocessed]
 - term: exactly-once
   definition: >-
     A guarantee that each message takes effect once, achieved by combining retries with deduplication or a transaction.
@@ -84,11 +84,11 @@
 - term: negative acknowledgement
   definition: "A subscriber's report that it failed to process a message, which requests a redelivery."
   synonyms: [nack, negative acknowledgment]
-  see: [subscriber.retry_backoff, taken_back]
+  see: [subscriber.retry_backoff, message_requeued]
 - term: redelivery
   definition: "Another delivery of a message that was rejected or not acknowledged in time."
   related: [redeliver, requeue, duplicate message, duplicate delivery]
-  see: [handled_again]
+  see: [reprocessed]
 - term: acknowledgement deadline
   definition: "The time that a subscriber has to acknowledge a message before the broker redelivers it."
   synonyms: [ack deadline, acknowledgment deadline, visibility timeout]
@@ -198,7 +198,7 @@
   definition: >-
     The choice between the earliest and the latest offset when a consumer group has no valid committed offset.
   synonyms: [offset reset policy]
-  see: [consumer.start_from, position_deleted, offset_reset]
+  see: [consumer.start_from, offset_out_of_range, offset_reset]
 - term: offset expiry
   definition: >-
     The deletion of a consumer group's committed offsets after the group has had no members for a set time.
@@ -252,7 +252,7 @@
   definition: >-
     A number that increases with each new partition leader. Followers use it to find where their logs diverge.
   related: [KIP-101]
-  see: [log_cut, committed-is-kept, publish-subscribe/fail-over]
+  see: [log_cut, committed-is-durable, publish-subscribe/fail-over]
 - term: in-sync replicas
   definition: >-
     The replicas of a partition, including its leader, that have recently caught up with the leader's log. A message is

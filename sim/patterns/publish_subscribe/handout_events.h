@@ -14,12 +14,12 @@ inline constexpr Field kHeld{"held", ValueType::integer, {}, Shown::as_load, "{}
 
 // Of a topic; peer: the subscriber, a: the client's operation, c: the offset, which tells two copies of a message
 // apart. b: which attempt it is, from 1.
-inline constexpr DomainEvent kHandedOut{"handed_out", Tone::plain, Weight::detail,
-                                        "delivers message {op} to {peer}, attempt {b}"};
+inline constexpr DomainEvent kMessageDelivered{"message_delivered", Tone::plain, Weight::detail,
+                                               "delivers message {op} to {peer}, attempt {b}"};
 // Of a subscription that keeps the order: the message has its place behind the others of its key. peer: the first of
 // the subscribers, b: the key.
-inline constexpr DomainEvent kLinedUp{"lined_up", Tone::plain, Weight::detail,
-                                      "queues message {op} for {peer} under ordering key {b}"};
+inline constexpr DomainEvent kMessageQueued{"message_queued", Tone::plain, Weight::detail,
+                                            "queues message {op} for {peer} under ordering key {b}"};
 // It is acknowledged in time, and never handed out again.
 inline constexpr DomainEvent kAcknowledged{"acknowledged", Tone::serving, Weight::detail,
                                            "receives {peer}'s acknowledgement of message {op}"};
@@ -28,9 +28,9 @@ inline constexpr DomainEvent kAcknowledgementKept{"acknowledgement_kept", Tone::
                                                   "persists {peer}'s acknowledgement of message {op}"};
 // The subscriber sends it back, or is silent until its deadline: it will be handed out again. b: a TakeBack.
 enum class TakeBack : std::uint8_t { nack, lease_ended, connection_failed, no_endpoint };
-inline constexpr DomainEvent kTakenBack{"taken_back", Tone::undecided, Weight::detail,
-                                        "requeues message {op} from {peer}[: {b|negative acknowledgement|lease "
-                                        "ended|connection failed|no instance is ready}]"};
+inline constexpr DomainEvent kMessageRequeued{"message_requeued", Tone::undecided, Weight::detail,
+                                              "requeues message {op} from {peer}[: {b|negative acknowledgement|lease "
+                                              "ended|connection failed|no instance is ready}]"};
 // It has failed too often. b: attempts; 0 behind a sequenced dead letter.
 inline constexpr DomainEvent kDeadLettered{
     "dead_lettered", Tone::failing, Weight::story,

@@ -38,7 +38,7 @@ namespace {
 std::vector<std::unique_ptr<Checker>> broker_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
   if (group.values->integer("replication_factor") > 1 && !group.values->boolean("unclean_election"))
-    checkers.push_back(std::make_unique<CommittedIsKept>(group.nodes));
+    checkers.push_back(std::make_unique<CommittedIsDurable>(group.nodes));
   return checkers;
 }
 
@@ -281,7 +281,7 @@ class FinalCommits final : public PatternNarrator {
 
 std::vector<Clue> publish_subscribe_clues() {
   using namespace harms;
-  return {{kPositionDeleted, Clue::origin, kLoss, "retention deleted messages before {group} read them"},
+  return {{kOffsetOutOfRange, Clue::origin, kLoss, "retention deleted messages before {group} read them"},
           {kOffsetReset, Clue::origin, kLoss | kRepeats,
            "the offsets of {group} expired[ ({>offsets_retention})][, so it {b|read the topic again}]"},
           {pubsub::kExpired, Clue::origin, kLoss, "messages expired at {group} before they were acknowledged"},
@@ -289,13 +289,13 @@ std::vector<Clue> publish_subscribe_clues() {
           {kLogCut, Clue::origin, kLoss, "{node} truncated its log to match a new leader"},
           {kAlarmBegan, Clue::origin, kRequests, "a memory alarm at {node} blocked publishers"},
           {kConsumerBlocked, Clue::origin, harms::kBacklog, "{node} stopped at a message that kept failing"},
-          {kStayedTooLong, Clue::origin, harms::kBacklog | kRepeats,
+          {kPollIntervalExceeded, Clue::origin, harms::kBacklog | kRepeats,
            "{node} exceeded max_poll_interval and left its group"},
           {kCommitRefused, Clue::origin, kRepeats, "{group} rejected an offset commit of {target} after a rebalance"},
           {kMemberEvicted, Clue::origin, harms::kBacklog | kRepeats,
            "{peer} kept its partitions until {expired|it was evicted|its session timed out} at {time}[ ({timeout})]",
            [](const Record& evicted) { return evicted.peer != kNoNode; }},
-          {kTakenBack, Clue::origin, harms::kBacklog | kRepeats,
+          {kMessageRequeued, Clue::origin, harms::kBacklog | kRepeats,
            "messages were requeued when their lease at {peers} ended[ ({timeout})]",
            [](const Record& requeued) { return requeued.b == 1; }},
           {kCoordinates, Clue::origin, harms::kBacklog, "{node} took over as group coordinator at {time}",

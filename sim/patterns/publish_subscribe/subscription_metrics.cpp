@@ -27,7 +27,7 @@ constexpr Metric kOfSubscriptions[] = {
      .summary = "figure",
      .by_phase = "figure",
      .caption = {"message~ processed[ by ]"}},
-    {.name = "handled_again",
+    {.name = "reprocessed",
      .unit = MetricUnit::count,
      .help = "Duplicates: times that a group of consumers or subscribers processed a message that it had already "
              "processed earlier in the run. This includes a second copy that a producer's retry put in the topic",
@@ -146,7 +146,7 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (!is_measured_) return std::nullopt;
     if (metric == "handled") return handled_.total();
-    if (metric == "handled_again") return handled_again_.total();
+    if (metric == "reprocessed") return handled_again_.total();
     if (metric == "out_of_order") return out_of_order_.total();
     if (metric == "lost_messages") return static_cast<double>(account_.lost_count());
     if (metric == "filtered_messages") return filtered_.total();
@@ -184,8 +184,8 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
   }
   void on_event(const Record& event) {
     if (event.name == kRebalanceEnded.id() && nodes().contains(event.peer)) rebalance_time_.add(event.time, event.c);
-    if (event.name == kHandedOut.id() && nodes().contains(event.peer)) handed_out_[event.a] = event.time;
-    if (event.name == kTakenBack.id() && nodes().contains(event.peer))
+    if (event.name == kMessageDelivered.id() && nodes().contains(event.peer)) handed_out_[event.a] = event.time;
+    if (event.name == kMessageRequeued.id() && nodes().contains(event.peer))
       if (const auto crash = crashed_.find(event.peer); crash != crashed_.end() && handed_out_[event.a] < crash->second)
         abandoned_time_.add(event.time, (event.time - crash->second).nanoseconds());
     if (event.name == kMessageBegun.id() && nodes().contains(event.node) && window().contains(event.time)) {

@@ -17,7 +17,7 @@ void DeliveryAccount::owe_from_start(const GroupSpec& consumers) {
 NodeId DeliveryAccount::consumer_giving_up(const Record& record) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
   if (record.kind != RecordKind::event) return kNoNode;
-  if (!is(kDeadLettered) && !is(kExpired) && !is(kPositionDeleted) && !is(kSought)) return kNoNode;
+  if (!is(kDeadLettered) && !is(kExpired) && !is(kOffsetOutOfRange) && !is(kSought)) return kNoNode;
   return member(record.node) != nullptr ? record.node : member(record.peer) != nullptr ? record.peer : kNoNode;
 }
 

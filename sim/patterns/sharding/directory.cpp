@@ -88,7 +88,7 @@ const Parameters ShardDirectory::parameters{
 };
 const std::vector<Field> ShardDirectory::fields{kMapEpoch};
 const std::vector<DomainEvent> ShardDirectory::events{kPlaced,       kMoveOrdered,   kReshardingBegan, kReshardingEnded,
-                                                      kShardAdded,   kShardDrained,  kShardRemoved,    kShardGivenUp,
+                                                      kShardAdded,   kShardDrained,  kShardRemoved,    kShardAbandoned,
                                                       kOrderRefused, kMoveCancelled, kMoveRefused,     kRangeSplit,
                                                       kSplitRefused, kJumboFound,    kRangeRecovered,  kMoveFailed};
 

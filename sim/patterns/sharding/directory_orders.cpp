@@ -34,7 +34,7 @@ void ShardDirectory::on_shard_order(Context& ctx, const ShardOrder& order) {
     std::erase(kept_.leaving, shard);
     ctx.record(kShardAdded, node_of(shard));
     set_abandoned(ctx, shard, false);
-  } else if (order.what == kGiveUpShard &&
+  } else if (order.what == kAbandonShard &&
              (std::erase(kept_.leaving, shard) > 0 || (is_followed_ && !is_member(shard)))) {
     // A removed shard still holds its partition of the change feed.
     give_up(ctx, node_of(shard));
@@ -46,7 +46,7 @@ void ShardDirectory::on_shard_order(Context& ctx, const ShardOrder& order) {
     if (order.what == kRemoveShard && zones_.is_last_of_a_zone(shard, kept_.members))
       return refuse(ctx, order, Refused::is_last_of_zone);
     kept_.members.erase(place_of);
-    if (order.what == kGiveUpShard) {
+    if (order.what == kAbandonShard) {
       give_up(ctx, node_of(shard));
     } else {
       kept_.leaving.push_back(shard);
@@ -92,14 +92,14 @@ void ShardDirectory::give_up(Context& ctx, NodeId shard) {
     change(entry.range, wanted(keyspace_.piece_of(entry.range.from)), kNoNode);
     ++lost;
   }
-  ctx.record(kShardGivenUp, shard, lost, 0, kept_.map.epoch());
+  ctx.record(kShardAbandoned, shard, lost, 0, kept_.map.epoch());
   set_abandoned(ctx, shard_of(shard), true);
 }
 
 void ShardDirectory::set_abandoned(Context& ctx, std::int32_t shard, bool is_abandoned) {
   journal(ctx).abandoned(node_of(shard), is_abandoned);
   if (!is_followed_) return;
-  abandoned_.push_back({.what = is_abandoned ? kGiveUpShard : kAddShard, .key = shard, .value = is_abandoned ? 1 : 0});
+  abandoned_.push_back({.what = is_abandoned ? kAbandonShard : kAddShard, .key = shard, .value = is_abandoned ? 1 : 0});
   ctx.storage().write(kAbandonedCell, abandoned_, kAbandonedSize);
 }
 

@@ -42,12 +42,12 @@
     only about 1/N of the keys.
   synonyms: [consistent hash]
   related: [hash ring, token ring, ketama]
-  see: [shard-directory.placement, moved_share]
+  see: [shard-directory.placement, moved_fraction]
 - term: virtual node
   definition: >-
     One of several positions that a node occupies on a hash ring. More positions give a more even distribution.
   synonyms: [vnode]
-  see: [shard-directory.placement, share_spread]
+  see: [shard-directory.placement, shard_imbalance]
 - term: rendezvous hashing
   definition: "Assigning each key to the node with the highest hash of the node's name and the key."
   synonyms: [highest random weight, HRW]
@@ -85,7 +85,7 @@
   definition: "An uneven distribution of data or load across shards."
   synonyms: [skew]
   related: [load skew]
-  see: [share_spread, sharding/two-balancers]
+  see: [shard_imbalance, sharding/two-balancers]
 - term: sequential key
   definition: >-
     A key that increases with each record, such as a timestamp. With range sharding all new records reach one shard.
@@ -137,7 +137,7 @@
     Redistributing data among shards while it is in use, because shards are added, removed or unevenly loaded.
   synonyms: [shard rebalancing, rebalancing, repartitioning]
   related: [reshard, rebalance]
-  see: [add-shard, remove-shard, moved_share]
+  see: [add-shard, remove-shard, moved_fraction]
 - term: chunk migration
   definition: >-
     Copying a chunk to another shard, applying the writes made meanwhile, and pausing briefly to change its owner.
@@ -189,7 +189,7 @@
 - term: shard failure
   definition: "The loss of a shard, which makes its keys unavailable and, without replicas, loses its data."
   synonyms: [shard loss]
-  see: [give-up-shard, nothing-lost]
+  see: [abandon-shard, no-lost-writes]
 - term: replica set
   definition: "A group of nodes that store the same shard and elect a leader among themselves."
   synonyms: [replication group]

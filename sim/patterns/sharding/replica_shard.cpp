@@ -58,7 +58,7 @@ const std::vector<DomainEvent>& ReplicaShard::events() {
 
 const std::vector<std::string_view>& ReplicaShard::orders() {
   static const std::vector<std::string_view> all = [] {
-    std::vector<std::string_view> orders{kAddShard.text(), kRemoveShard.text(), kGiveUpShard.text(), kMoveRange.text(),
+    std::vector<std::string_view> orders{kAddShard.text(), kRemoveShard.text(), kAbandonShard.text(), kMoveRange.text(),
                                          kSplitRange.text()};
     orders.push_back(raft::kTransferLeadership.text());
     return orders;

@@ -159,7 +159,7 @@ const std::vector<DomainEvent> Shard::events{kTookOver,
                                              service::kEffectKnown,
                                              service::kErrorAnswered,
                                              store::kCommitted};
-const std::vector<std::string_view> Shard::orders{kAddShard.text(),  kRemoveShard.text(), kGiveUpShard.text(),
+const std::vector<std::string_view> Shard::orders{kAddShard.text(),  kRemoveShard.text(), kAbandonShard.text(),
                                                   kMoveRange.text(), kSplitRange.text(),  kClusterFailover.text()};
 
 Shard::Shard(const ParameterValues& values)

@@ -34,8 +34,8 @@ FaultUndo strike_remove_shard(FaultEffects& effects, const FaultHit& hit, const 
   return order_each(effects, hit, sharding::kRemoveShard);
 }
 
-FaultUndo strike_give_up_shard(FaultEffects& effects, const FaultHit& hit, const ParameterValues&) {
-  return order_each(effects, hit, sharding::kGiveUpShard);
+FaultUndo strike_abandon_shard(FaultEffects& effects, const FaultHit& hit, const ParameterValues&) {
+  return order_each(effects, hit, sharding::kAbandonShard);
 }
 
 const Parameters range_options{{"key", ParameterType::integer, "", "1..1000000000000",

@@ -11,7 +11,7 @@ namespace orrery {
 
 FaultUndo strike_add_shard(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options);
 FaultUndo strike_remove_shard(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options);
-FaultUndo strike_give_up_shard(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options);
+FaultUndo strike_abandon_shard(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options);
 extern const Parameters range_options;  // whose range is meant
 extern const Parameters move_options;
 FaultUndo strike_move_range(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options);

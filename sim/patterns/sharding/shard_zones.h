@@ -2,7 +2,7 @@
 // shards of its zone. Keys outside all ranges may be stored on any shard.
 //
 // Deviation: MongoDB requires a zone to have a shard at all times. Here the keys of a zone without a member shard are
-// treated as keys without a zone, so that `add-shard` can open a zone and `give-up-shard` can lose one.
+// treated as keys without a zone, so that `add-shard` can open a zone and `abandon-shard` can lose one.
 #pragma once
 
 #include <cstdint>

@@ -37,7 +37,7 @@ bool may_read_many(const SystemGraph& system) {
 // Whatever keeps the data: what callers see of it.
 void add_client_checkers(const CheckedGroup& group, std::vector<std::unique_ptr<Checker>>& checkers) {
   if (!group.has_plain_ways) return;
-  checkers.push_back(std::make_unique<NothingLost>(group.origins));
+  checkers.push_back(std::make_unique<NoLostWrites>(group.origins));
   if (may_read_many(system_of(*group.values))) checkers.push_back(std::make_unique<AllKeysRead>(group.origins));
   if (data_of(*group.values) == "key-value") checkers.push_back(std::make_unique<Linearizability>(group.origins));
 }
@@ -51,7 +51,7 @@ std::vector<std::unique_ptr<Checker>> shard_checkers(const CheckedGroup& group) 
   checkers.push_back(std::make_unique<RedirectsBounded>(group.clients, group.nodes));
   if (group.values->word("hand_over") == "redis") return checkers;
   checkers.push_back(std::make_unique<OneOwner>(group.nodes, directories_of(group)));
-  checkers.push_back(std::make_unique<OnceOverMoves>(group.nodes));
+  checkers.push_back(std::make_unique<NoDuplicateWrites>(group.nodes));
   add_client_checkers(group, checkers);
   return checkers;
 }
@@ -111,7 +111,7 @@ void OneOwner::on_batch(const RecordBatch& batch) {
 }
 
 // A write may be done again once the node that applied it has crashed, which may have taken it back.
-void OnceOverMoves::on_batch(const RecordBatch& batch) {
+void NoDuplicateWrites::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (!shards_.position(record.node)) continue;
     if (record.kind == RecordKind::crashed) {
@@ -161,7 +161,7 @@ void NeedlessMoves::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !directories_.position(record.node)) continue;
     if (record.name == kReshardingBegan.id()) ++change_;
-    if (record.name == kShardGivenUp.id()) given_up_[record.c] = ++change_;
+    if (record.name == kShardAbandoned.id()) given_up_[record.c] = ++change_;
     if (record.name == kMoveOrdered.id()) ordered_[record.a].push_back({record.c, change_});
     learn_recovered(map_, record);
     if (record.name != kPlaced.id()) continue;

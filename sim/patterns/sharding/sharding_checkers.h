@@ -49,10 +49,10 @@ class OneOwner final : public Checker {
 };
 
 // Reads `effect_applied`: no operation is carried out twice, wherever its key is by then.
-class OnceOverMoves final : public Checker {
+class NoDuplicateWrites final : public Checker {
  public:
-  explicit OnceOverMoves(std::vector<NodeId> shards) : shards_(std::move(shards)) {}
-  std::string name() const override { return "once-over-moves"; }
+  explicit NoDuplicateWrites(std::vector<NodeId> shards) : shards_(std::move(shards)) {}
+  std::string name() const override { return "no-duplicate-writes"; }
   std::string claim() const override {
     return "No write is applied twice, even if its key migrates to another shard between two attempts";
   }

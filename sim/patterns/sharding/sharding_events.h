@@ -46,8 +46,8 @@ inline constexpr DomainEvent kShardDrained{"shard_drained", Tone::undecided, Wei
 inline constexpr DomainEvent kShardRemoved{"shard_removed", Tone::down, Weight::story,
                                            "removes the drained {peer} from the cluster"};
 // c: the epoch by which others have all its pieces.
-inline constexpr DomainEvent kShardGivenUp{"shard_given_up", Tone::failing, Weight::story,
-                                           "abandons {peer} and reassigns its {a} chunk{s} without the data"};
+inline constexpr DomainEvent kShardAbandoned{"shard_abandoned", Tone::failing, Weight::story,
+                                             "abandons {peer} and reassigns its {a} chunk{s} without the data"};
 // Why an operator's order is not carried out; c of the event.
 enum class Refused : std::int64_t {
   only_the_last_can_go,
@@ -139,7 +139,7 @@ inline constexpr DomainEvent kClusterUp{"cluster_up", Tone::serving, Weight::sto
 
 // Orders, beside those of services/data/shard_map.h; peer: the shard that they are about, value: the key whose range is to
 // go there, or to be split before it.
-inline constexpr Name kGiveUpShard{"give-up-shard"};
+inline constexpr Name kAbandonShard{"abandon-shard"};
 inline constexpr Name kMoveRange{"move-range"}, kSplitRange{"split-range"};
 inline constexpr Name kForceMoveRange{"force-move-range"};  // move-range with `force_jumbo`
 // To a Redis replica; value: the FailoverMode.

@@ -140,13 +140,13 @@ constexpr Metric kOfDirectories[] = {
      .help = "Number of times the shard directory rejected a balancer's request to move data between shards",
      .counts = kMoveRefused,
      .caption = {"chunk move~ rejected[ by ]", Aggregation::total, Better::lower}},
-    {.name = "moved_share",
+    {.name = "moved_fraction",
      .unit = MetricUnit::percent,
      .help = "Percentage of chunks (groups of keys) that must change shard when a shard is added or removed, averaged "
              "over all such changes",
      .summary = "figure",
      .caption = {"of chunks[ of ] have to move", Aggregation::level, Better::lower}},
-    {.name = "share_spread",
+    {.name = "shard_imbalance",
      .unit = MetricUnit::ratio,
      .help = "Imbalance at the end of the measured period: the largest shard's share of all keys divided by the mean "
              "share per shard; 1 is perfectly even",
@@ -160,8 +160,8 @@ class MovedMeasure final : public EventMeasure {
       : EventMeasure(std::move(nodes), window, metrics) {}
 
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    if (metric == "share_spread") return share_spread();
-    if (metric != "moved_share") return EventMeasure::figure(metric, statistic);
+    if (metric == "shard_imbalance") return shard_imbalance();
+    if (metric != "moved_fraction") return EventMeasure::figure(metric, statistic);
     return quotient_of(to_move_.total(), pieces_.total());
   }
 
@@ -176,7 +176,7 @@ class MovedMeasure final : public EventMeasure {
     pieces_.add(event.time, event.b);
   }
 
-  std::optional<double> share_spread() const {
+  std::optional<double> shard_imbalance() const {
     if (!has_begun(window(), end())) return std::nullopt;
     std::map<NodeId, std::int64_t> held;
     std::int64_t sum = 0, most = 0;

@@ -80,9 +80,9 @@ const Parameters ChangeCapture::parameters{
 };
 const std::vector<Field> ChangeCapture::fields{kChangesOpen, calls::kBreaker, calls::kProbesPermitted,
                                                calls::kProbesDone, calls::kProbesFailed};
-const std::vector<DomainEvent> ChangeCapture::events = calls::events_with(
-    {kChangeCopied, kChangeSkipped, kChangeForced, kBackfilled, kAlike, kLogPositionGone, kLogPositionReset,
-     kBatchBackfilled, kBackfillThrottled});
+const std::vector<DomainEvent> ChangeCapture::events =
+    calls::events_with({kChangeCopied, kChangeSkipped, kChangeForced, kBackfilled, kInSyncConfirmed, kLogPositionGone,
+                        kLogPositionReset, kBatchBackfilled, kBackfillThrottled});
 const std::vector<std::string_view> ChangeCapture::orders = calls::orders_with({});
 
 std::unique_ptr<Node> ChangeCapture::make(const ParameterValues& values) {
@@ -470,7 +470,7 @@ void ChangeCapture::end_drains(Context& ctx) {
   std::erase_if(draining_, [&](const Draining& draining) {
     const Drain& asked = draining.asked;
     if (!is_drained(draining)) return false;
-    ctx.record(kAlike, sources_[asked.route + 1].node, asked.from, asked.to, asked.epoch);
+    ctx.record(kInSyncConfirmed, sources_[asked.route + 1].node, asked.from, asked.to, asked.epoch);
     ctx.send(draining.controller, Drained{asked.route, asked.epoch});
     return true;
   });

@@ -99,8 +99,8 @@ const Parameters Facade::parameters{
 const std::vector<Field> Facade::fields{
     kOpen, kMoved, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed};
 const std::vector<DomainEvent> Facade::events = calls::events_with(
-    {kRouteSet, kToOld, kToNew, kCopied, kControlCopied, kTooLargeToCopy, kTooManyCopies, kCompared, kNoiseCompared,
-     kHeldUp, kWronglyAnswered, kWaitsForMove, kEpochRefused, kHalfWritten, service::kErrorAnswered});
+    {kRouteSet, kToOld, kToNew, kCopied, kControlCopied, kTooLargeToCopy, kShadowSkipped, kCompared, kNoiseCompared,
+     kDelayedByShadow, kWronglyAnswered, kWaitsForMove, kEpochRefused, kHalfWritten, service::kErrorAnswered});
 const std::vector<std::string_view> Facade::orders = calls::orders_with({});
 
 std::unique_ptr<Node> Facade::make(const ParameterValues& values) { return std::make_unique<Facade>(values); }
@@ -295,7 +295,7 @@ bool Facade::wants_copy(Context& ctx, const Request& request) {
     return false;
   }
   if (copies_ >= copies_max_) {
-    tell(ctx, kTooManyCopies, request, copies_);
+    tell(ctx, kShadowSkipped, request, copies_);
     return false;
   }
   return true;
@@ -407,7 +407,7 @@ void Facade::answer_user(Context& ctx, std::uint32_t slot) {
   Request& request = requests_[slot];
   const CallEnd& call = *request.ends[kMain];
   if (const Duration held = ctx.clock() - request.ended; request.is_copied && held > Duration())
-    tell(ctx, kHeldUp, request, held.nanoseconds());
+    tell(ctx, kDelayedByShadow, request, held.nanoseconds());
   request.is_answered = true;
   const Result result = call.is_ok || call.is_conflict() ? call.result : AnswerStatus::failed;
   answer(ctx, request.from,
@@ -440,7 +440,7 @@ void Facade::end_copy(Context& ctx, const Request& request) {
   const auto waiting = std::move(busy->second.waiting);
   busy_.erase(busy);
   for (const auto& [next, since] : waiting) {
-    tell(ctx, kHeldUp, requests_[next], (ctx.clock() - since).nanoseconds());
+    tell(ctx, kDelayedByShadow, requests_[next], (ctx.clock() - since).nanoseconds());
     take(ctx, next);
   }
 }

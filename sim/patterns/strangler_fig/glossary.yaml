@@ -70,7 +70,7 @@
     Dividing users between two versions by percentage. Hashing the user id keeps each user on one version.
   synonyms: [traffic split, weighted routing]
   related: [traffic shifting, percentage rollout]
-  see: [new_share, users-stay]
+  see: [new_share, sticky-canary]
 - term: cohort
   definition: >-
     A set of users, such as one tenant's, who move to the new system together.
@@ -147,7 +147,7 @@
   definition: >-
     The system that holds the authoritative version of some data and accepts its writes.
   synonyms: [source of truth, single source of truth]
-  see: [one-record]
+  see: [single-system-of-record]
 - term: stale route
   definition: >-
     A routing decision that a facade still uses after the controller has replaced it.

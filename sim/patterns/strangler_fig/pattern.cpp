@@ -31,17 +31,17 @@ std::vector<std::unique_ptr<Checker>> facade_checkers(const CheckedGroup& group)
   const std::size_t routes = stores.routes();
   std::vector<std::unique_ptr<Checker>> checkers;
   checkers.push_back(std::make_unique<OneAnswer>(group.nodes, group.clients));
-  checkers.push_back(std::make_unique<CopyWithoutEffect>(group.nodes, stores, effects_behind(*group.values)));
+  checkers.push_back(std::make_unique<ShadowWithoutSideEffects>(group.nodes, stores, effects_behind(*group.values)));
   if (group.values->word("shadow.copies") == "beside")
-    checkers.push_back(std::make_unique<CopyDelaysNobody>(group.nodes));
-  checkers.push_back(std::make_unique<UsersStay>(group.nodes, routes));
+    checkers.push_back(std::make_unique<ShadowAddsNoLatency>(group.nodes));
+  checkers.push_back(std::make_unique<StickyCanary>(group.nodes, routes));
   const Audience audience = Facade::audience(*group.values);
   checkers.push_back(std::make_unique<SharesHold>(group.nodes, routes, audience));
   checkers.push_back(std::make_unique<RetiredIsSilent>(group.nodes, routes));
   if (!group.values->has("captures")) return checkers;
   std::vector<NodeId> routers = group.nodes;
   for (const auto& [parameter, capture] : group.ties) routers.insert(routers.end(), capture.begin(), capture.end());
-  checkers.push_back(std::make_unique<OneRecord>(routers, stores, audience));
+  checkers.push_back(std::make_unique<SingleSystemOfRecord>(routers, stores, audience));
   BothSidesAgree::Backfill backfill;
   // The reference makes the checkers of a facade that is in no system.
   if (const GroupSpec* capture = system_of(*group.values).linked(*group.values, "captures")) {

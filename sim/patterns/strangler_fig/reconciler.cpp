@@ -35,7 +35,7 @@ const Parameters Reconciler::parameters{
 };
 const std::vector<Field> Reconciler::fields{kDrifted, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                             calls::kProbesFailed};
-const std::vector<DomainEvent> Reconciler::events = calls::events_with({kDriftFound, kDriftMended, kOnlyLate});
+const std::vector<DomainEvent> Reconciler::events = calls::events_with({kDriftFound, kDriftRepaired, kRecheckPassed});
 const std::vector<std::string_view> Reconciler::orders = calls::orders_with({});
 
 std::unique_ptr<Node> Reconciler::make(const ParameterValues& values) { return std::make_unique<Reconciler>(values); }
@@ -124,7 +124,7 @@ void Reconciler::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
   const bool is_done = end.is_ok && end.is_full;  // by the store, and not by a fallback
   if (purpose == kMending) {
     if (is_done) {
-      ctx.record(kDriftMended, end.answered_by, key, end.result.version, end.result.value);
+      ctx.record(kDriftRepaired, end.answered_by, key, end.result.version, end.result.value);
       drifted_.erase(key);
     }
     looks_.erase(key);
@@ -138,7 +138,7 @@ void Reconciler::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
 void Reconciler::compare(Context& ctx, std::int64_t key, const Look& look) {
   const bool is_known = look.read[0] && look.read[1];
   if (!is_known || look.read[0]->value == look.read[1]->value) {
-    if (is_known && look.is_second) ctx.record(kOnlyLate, kNoNode, key);
+    if (is_known && look.is_second) ctx.record(kRecheckPassed, kNoNode, key);
     if (is_known) drifted_.erase(key);
     looks_.erase(key);
   } else if (!look.is_second && patience_ > Duration()) {

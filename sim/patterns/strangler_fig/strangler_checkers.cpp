@@ -52,15 +52,16 @@ void OneAnswer::on_batch(const RecordBatch& batch) {
   }
 }
 
-CopyWithoutEffect::CopyWithoutEffect(std::vector<NodeId> facades, RoutedStores stores, EffectsBehind effects)
+ShadowWithoutSideEffects::ShadowWithoutSideEffects(std::vector<NodeId> facades, RoutedStores stores,
+                                                   EffectsBehind effects)
     : facades_(std::move(facades)),
       stores_(std::move(stores)),
       effects_(std::move(effects)),
       systems_(nodes_behind(stores_, effects_)) {}
 
-std::vector<NodeId> CopyWithoutEffect::also_observes() const { return nodes_behind(stores_, effects_); }
+std::vector<NodeId> ShadowWithoutSideEffects::also_observes() const { return nodes_behind(stores_, effects_); }
 
-void CopyWithoutEffect::add_keys(std::int64_t key_at_facade) {
+void ShadowWithoutSideEffects::add_keys(std::int64_t key_at_facade) {
   for (const auto& [group, numbers] : effects_.derivations) {
     IdempotencyKey key = key_at_facade;
     for (const std::int64_t number : numbers) key = idempotency_key(key, number);
@@ -68,14 +69,14 @@ void CopyWithoutEffect::add_keys(std::int64_t key_at_facade) {
   }
 }
 
-bool CopyWithoutEffect::is_effect_of_copy(const Record& record) const {
+bool ShadowWithoutSideEffects::is_effect_of_copy(const Record& record) const {
   if (!is_event(record, service::kEffectApplied)) return false;
   const auto group = effects_.groups.find(record.node);
   return group != effects_.groups.end() && keys_.contains({group->second, record.b});
 }
 
 // A service tells of an effect by its idempotency key, a store by the operation.
-void CopyWithoutEffect::on_batch(const RecordBatch& batch) {
+void ShadowWithoutSideEffects::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if ((is_event(record, kCopied) || is_event(record, kControlCopied)) && facades_.position(record.node)) {
       exercise();
@@ -93,13 +94,13 @@ void CopyWithoutEffect::on_batch(const RecordBatch& batch) {
   }
 }
 
-CopyDelaysNobody::CopyDelaysNobody(std::vector<NodeId> facades) : facades_(std::move(facades)) {}
+ShadowAddsNoLatency::ShadowAddsNoLatency(std::vector<NodeId> facades) : facades_(std::move(facades)) {}
 
-void CopyDelaysNobody::on_batch(const RecordBatch& batch) {
+void ShadowAddsNoLatency::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !facades_.position(record.node)) continue;
     if (record.name == kCompared.id()) exercise();
-    if (record.name == kHeldUp.id())
+    if (record.name == kDelayedByShadow.id())
       violate(record, fmt::format("operation {} waited {} for a shadow request at {}", record.a,
                                   to_text(Duration::nanoseconds(record.b)), facades_.name(record.node)));
   }
@@ -128,7 +129,7 @@ std::optional<PassedRequests::Passed> PassedRequests::follow(const Record& recor
   return Passed{*facade, record.peer, record.b / routes_, route, side};
 }
 
-void UsersStay::on_batch(const RecordBatch& batch) {
+void StickyCanary::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     const auto passed = passed_.follow(record);
     if (!passed || !passed->side) continue;
@@ -209,7 +210,7 @@ void RetiredIsSilent::on_batch(const RecordBatch& batch) {
   }
 }
 
-void OneRecord::on_batch(const RecordBatch& batch) {
+void SingleSystemOfRecord::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event) continue;
     if (routers_.position(record.node)) {
@@ -220,14 +221,14 @@ void OneRecord::on_batch(const RecordBatch& batch) {
   }
 }
 
-void OneRecord::follow_router(const Record& record) {
+void SingleSystemOfRecord::follow_router(const Record& record) {
   if (record.name == kRouteSet.id()) {
     Route& route = known_[stores_.route_to(record.peer)];
     if (record.c <= route.epoch) return;
     if (record.b != route.share)
       for (const auto& [write, text] : route.late_writes) violate(write, text);
     route = {record.c, record.b, record.b};
-  } else if (record.name == kAlike.id()) {
+  } else if (record.name == kInSyncConfirmed.id()) {
     Route& route = known_[stores_.route_to(record.peer)];
     if (record.c >= route.epoch) route = {record.c, record.a, record.b};
   } else if (record.name == kToOld.id() || record.name == kToNew.id()) {
@@ -235,7 +236,7 @@ void OneRecord::follow_router(const Record& record) {
   }
 }
 
-void OneRecord::check_write(const Record& record, const Commit& write) {
+void SingleSystemOfRecord::check_write(const Record& record, const Commit& write) {
   const std::int64_t entity = write.entity;
   const auto place = stores_.place_of(record.node);
   const auto asked = asked_.find({write.origin.client, write.origin.operation});
@@ -269,7 +270,7 @@ void BothSidesAgree::on_batch(const RecordBatch& batch) {
       if (record.c > epoch) std::tie(epoch, stage) = std::pair(record.c, static_cast<Stage>(record.a));
     } else if (record.name == kBackfilled.id()) {
       backfilled_[stores.route_to(record.peer)] = record;
-    } else if (record.name == kAlike.id() && record.c >= stages_[stores.route_to(record.peer)].first) {
+    } else if (record.name == kInSyncConfirmed.id() && record.c >= stages_[stores.route_to(record.peer)].first) {
       compare(stores.route_to(record.peer), record, [&](std::int64_t entity) {
         const std::uint32_t user = audience_.hash_of(stores.user_of(entity));
         return is_among(user, record.a) != is_among(user, record.b);

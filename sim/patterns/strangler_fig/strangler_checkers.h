@@ -35,10 +35,10 @@ class OneAnswer final : public Checker {
 };
 
 // Put to the test by every copy.
-class CopyWithoutEffect final : public Checker {
+class ShadowWithoutSideEffects final : public Checker {
  public:
-  CopyWithoutEffect(std::vector<NodeId> facades, RoutedStores stores, EffectsBehind effects);
-  std::string name() const override { return "copy-without-effect"; }
+  ShadowWithoutSideEffects(std::vector<NodeId> facades, RoutedStores stores, EffectsBehind effects);
+  std::string name() const override { return "shadow-without-side-effects"; }
   std::string claim() const override {
     return "A shadow request (a test copy of a user request) has no side effects in the legacy or the new system";
   }
@@ -66,10 +66,10 @@ class CopyWithoutEffect final : public Checker {
 };
 
 // Of facades that copy beside the request. Put to the test by every comparison.
-class CopyDelaysNobody final : public Checker {
+class ShadowAddsNoLatency final : public Checker {
  public:
-  explicit CopyDelaysNobody(std::vector<NodeId> facades);
-  std::string name() const override { return "copy-delays-nobody"; }
+  explicit ShadowAddsNoLatency(std::vector<NodeId> facades);
+  std::string name() const override { return "shadow-adds-no-latency"; }
   std::string claim() const override {
     return "No user request waits for a test copy sent to a new service, if the facade's shadow.copies is beside";
   }
@@ -106,10 +106,10 @@ class PassedRequests {
 
 // Within one epoch of a route each user has one system, whichever facade he comes to; in a later one with no smaller
 // share nobody goes back. Put to the test by every request of a user who was seen before.
-class UsersStay final : public Checker {
+class StickyCanary final : public Checker {
  public:
-  UsersStay(std::vector<NodeId> facades, std::size_t routes) : passed_(std::move(facades), routes) {}
-  std::string name() const override { return "users-stay"; }
+  StickyCanary(std::vector<NodeId> facades, std::size_t routes) : passed_(std::move(facades), routes) {}
+  std::string name() const override { return "sticky-canary"; }
   std::string claim() const override {
     return "A user routed to a new service stays there unless that service's percentage of users is reduced";
   }
@@ -171,12 +171,12 @@ class RetiredIsSilent final : public Checker {
 
 // Which system a user's data are in follows from the latest epoch that any facade goes by. While he changes sides it is
 // none: from when the change capture finds both alike. Put to the test by every write that a user's request leads to.
-class OneRecord final : public Checker {
+class SingleSystemOfRecord final : public Checker {
  public:
   // `routers` are the facades and the change capture of this migration. Those of a nested one record the same events.
-  OneRecord(std::vector<NodeId> routers, RoutedStores stores, Audience audience)
+  SingleSystemOfRecord(std::vector<NodeId> routers, RoutedStores stores, Audience audience)
       : routers_(std::move(routers)), stores_(std::move(stores)), audience_(audience) {}
-  std::string name() const override { return "one-record"; }
+  std::string name() const override { return "single-system-of-record"; }
   std::string claim() const override {
     return "Only one system, legacy or new, accepts a given user's writes at any time";
   }
@@ -215,7 +215,7 @@ class BothSidesAgree final : public Checker {
     bool has_bulk = false;
     Duration batch_time;  // the longest between two batches without a fault
   };
-  // `routers` as for OneRecord.
+  // `routers` as for SingleSystemOfRecord.
   BothSidesAgree(std::vector<NodeId> routers, RoutedStores stores, Audience audience, Backfill backfill)
       : routers_(std::move(routers)), sides_(std::move(stores)), audience_(audience), backfill_(backfill) {}
   std::string name() const override { return "both-sides-agree"; }

@@ -33,7 +33,7 @@ inline constexpr DomainEvent kControlCopied{"control_copied", Tone::plain, Weigh
 // No copy is made. b: what there is too much of, the request's bytes or the copies under way.
 inline constexpr DomainEvent kTooLargeToCopy{"too_large_to_copy", Tone::undecided, Weight::detail,
                                              "does not mirror operation {op}: {b} bytes exceed the limit"};
-inline constexpr DomainEvent kTooManyCopies{"too_many_copies", Tone::undecided, Weight::detail,
+inline constexpr DomainEvent kShadowSkipped{"shadow_skipped", Tone::undecided, Weight::detail,
                                             "does not mirror operation {op}: {b} shadow requests are in flight"};
 // Two answers to one request are held against each other. b: 1 where they differ.
 inline constexpr DomainEvent kCompared{
@@ -42,8 +42,8 @@ inline constexpr DomainEvent kCompared{
 inline constexpr DomainEvent kNoiseCompared{"controls_compared", Tone::plain, Weight::detail,
                                             "compares two legacy responses to operation {op}: {b|equal|different}"};
 // A user waited for a copy: for his answer, or until his next request was taken. b: how long, in nanoseconds.
-inline constexpr DomainEvent kHeldUp{"held_up_by_copy", Tone::slow, Weight::detail,
-                                     "delays operation {op} until a shadow request completes"};
+inline constexpr DomainEvent kDelayedByShadow{"delayed_by_shadow", Tone::slow, Weight::detail,
+                                              "delays operation {op} until a shadow request completes"};
 // A user got an answer that the old system would not have given.
 inline constexpr DomainEvent kWronglyAnswered{"wrongly_answered", Tone::failing, Weight::detail,
                                               "returns an incorrect response from {peer} for operation {op}"};
@@ -69,8 +69,8 @@ inline constexpr DomainEvent kBackfillThrottled{
     "suspends the backfill: no primary reports the lag}"};
 // Both sides have what the users have written who are about to change them. a, b: the new system's share before and
 // after, in hundredths of a percent, c: the epoch; what bears an earlier one is refused on both sides.
-inline constexpr DomainEvent kAlike{"sides_alike", Tone::plain, Weight::detail,
-                                    "confirms that {peer} is in sync for the cutover"};
+inline constexpr DomainEvent kInSyncConfirmed{"in_sync_confirmed", Tone::plain, Weight::detail,
+                                              "confirms that {peer} is in sync for the cutover"};
 
 // Of a write that goes to both systems only one half was done. b: its key.
 inline constexpr DomainEvent kHalfWritten{"half_written", Tone::failing, Weight::detail,
@@ -81,11 +81,11 @@ inline constexpr DomainEvent kHalfWritten{"half_written", Tone::failing, Weight:
 inline constexpr DomainEvent kDriftFound{"drift_found", Tone::failing, Weight::detail,
                                          "finds drift in entity {a}: legacy has version {b}, {peer} has {c}"};
 // peer: where it is written, a: the entity, b: its version there from now on, c: its value.
-inline constexpr DomainEvent kDriftMended{"drift_mended", Tone::serving, Weight::detail,
-                                          "repairs entity {a} at {peer}"};
+inline constexpr DomainEvent kDriftRepaired{"drift_repaired", Tone::serving, Weight::detail,
+                                            "repairs entity {a} at {peer}"};
 // a: the entity.
-inline constexpr DomainEvent kOnlyLate{"only_late", Tone::plain, Weight::detail,
-                                       "finds entity {a} in sync on a recheck"};
+inline constexpr DomainEvent kRecheckPassed{"recheck_passed", Tone::plain, Weight::detail,
+                                            "finds entity {a} in sync on a recheck"};
 
 // A store refused a request: it knows a later epoch of the route. b: the request's epoch.
 inline constexpr DomainEvent kEpochRefused{"epoch_refused", Tone::undecided, Weight::detail,

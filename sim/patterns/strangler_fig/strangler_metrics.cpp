@@ -15,16 +15,16 @@ constexpr Metric kOfFacades[] = {
      .summary = "figure",
      .by_phase = "figure",
      .caption = {"of requests[ to ] go to new services", Aggregation::trailing}},
-    {.name = "copies",
+    {.name = "shadow_requests",
      .unit = MetricUnit::count,
      .help = "Shadow requests: copies of user requests that the facade sent to new services to test them",
      .counts = {kCopied},
      .caption = {"shadow request~ sent[ by ]"}},
-    {.name = "copies_left_out",
+    {.name = "shadow_requests_skipped",
      .unit = MetricUnit::count,
      .help = "Requests that the facade did not copy to a new service for testing, because they were too large or too "
              "many copies were in flight",
-     .counts = {kTooLargeToCopy, kTooManyCopies},
+     .counts = {kTooLargeToCopy, kShadowSkipped},
      .summary = "figure",
      .caption = {"request~ not mirrored[ by ]", Aggregation::total, Better::lower}},
     {.name = "answers_differ",
@@ -49,12 +49,12 @@ constexpr Metric kOfFacades[] = {
      .caption = {"wrong response~[ from ] reached users", Aggregation::total, Better::zero},
      .harm = Harm::wrong_data,
      .finding = "{group} gave users {amount} wrong response{s}"},
-    {.name = "held_up_by_copies",
+    {.name = "shadow_delay",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Time that a user request waited for a shadow request (a test copy sent to a new service). One sample per "
              "delayed request",
-     .samples = {kHeldUp, &Record::b},
+     .samples = {kDelayedByShadow, &Record::b},
      .summary = "p99",
      .caption = {"wait for a shadow request", Aggregation::trailing, Better::lower}},
     {.name = "half_written",
@@ -105,7 +105,7 @@ class RoutesMeasure final : public RequestEventMeasure {
     return CountedEvents(kToNew, kToOld, kCompared, kNoiseCompared).contains(name);
   }
   std::optional<Duration> length_of(const Record& event) const override {
-    return event.name == kHeldUp.id() ? std::optional(Duration::nanoseconds(event.b)) : std::nullopt;
+    return event.name == kDelayedByShadow.id() ? std::optional(Duration::nanoseconds(event.b)) : std::nullopt;
   }
   bool is_beginning(const Record& event) const override { return CountedEvents(kToNew, kToOld).contains(event.name); }
   bool is_ending(const Record& event) const override {

@@ -6,7 +6,6 @@
 
 #include "findings/thresholds.h"
 #include "kit/captions.h"
-#include "patterns/aliases.h"
 #include "run_file/instances.h"
 #include "text/percent.h"
 #include "text/words.h"
@@ -170,8 +169,7 @@ std::string timer(std::string_view name) {
 }
 
 std::string invariant(std::string_view id) {
-  const std::vector<const Alias*> plainer = aliases_of(NameCategory::invariant, id);
-  std::string words(plainer.empty() ? id : plainer.front()->spelling);
+  std::string words(id);
   std::ranges::replace(words, '-', ' ');
   return "“" + words + "”";
 }

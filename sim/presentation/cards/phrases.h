@@ -31,7 +31,7 @@ std::string uncapitalised(std::string label);
 std::string spaced(std::string_view identifier);
 // What a timer waits for, to follow "the": "election timeout", "end of the think time", or else "timer “my tick”".
 std::string timer(std::string_view name);
-// The plainest spelling of an invariant, in quotes: "view-is-fold" becomes "“view matches source”".
+// The name of an invariant in words and quotes: "view-matches-source" becomes "“view matches source”".
 std::string invariant(std::string_view id);
 // The same for each hyphenated id that follows the word "invariant".
 std::string with_plain_invariants(std::string text);

@@ -57,7 +57,7 @@ bool differs_lately(const Claim& own, const Claim& rival, Instant time) {
 
 // A count of work is neither good nor bad, unless it stands still while the rival's goes on.
 bool has_stalled(const Claim& own, const Claim& rival, Instant time) {
-  constexpr std::string_view kWork[] = {"handled", "events_handled", "changes_shown", "changes_relayed"};
+  constexpr std::string_view kWork[] = {"handled", "events_handled", "changes_applied", "changes_relayed"};
   const auto gain = [&](const Claim& claim) {
     return ClaimAt{claim, time}.value().value_or(0) -
            ClaimAt{claim, time - own.end.since_start() / 10}.value().value_or(0);

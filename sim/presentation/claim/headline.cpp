@@ -61,7 +61,7 @@ class NarrationContributor final : public Contributor {
   static std::string invariants_text(const RunResult& result) {
     constexpr std::pair<std::string_view, std::string_view> kKnown[] = {
         {"election-safety", "no term has had two leaders"},
-        {"nothing-lost", "no acknowledged write is lost"},
+        {"no-lost-writes", "no acknowledged write is lost"},
         {"linearizability", "no read has been stale"}};
     std::vector<std::string_view> held;
     for (const auto& [name, text] : kKnown)

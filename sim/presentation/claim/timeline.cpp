@@ -193,10 +193,10 @@ class TimelineDrawing {
   // The labels stand in the order of their lines. A line that has been like this run's lies hidden beneath it.
   void name_lines(const std::vector<const Claim*>& lines, const std::vector<double>& ends, bool shows_peers) {
     const Claim& own = *lines.front();
-    constexpr double kAlike = 0.03;
+    constexpr double kInSyncConfirmed = 0.03;
     std::vector<std::size_t> order;
     for (std::size_t i = 1; i < lines.size(); ++i)
-      if (value_text(*lines[i]) != value_text(own) || contrast_of(own, *lines[i], view_.time) >= kAlike)
+      if (value_text(*lines[i]) != value_text(own) || contrast_of(own, *lines[i], view_.time) >= kInSyncConfirmed)
         order.push_back(i);
     if (!order.empty()) order.insert(order.begin(), 0);
     std::ranges::stable_sort(order, {}, [&](std::size_t i) { return ends[i]; });

@@ -51,7 +51,7 @@ void add_version_checker(GroupChecks& checks, bool all_reads_may_be_stale = fals
   std::vector<NodeId> stale_readers;
   for (const Observer& observer : checks.observers)
     if (all_reads_may_be_stale || observer.reads_may_be_stale) add_nodes(stale_readers, *observer.group);
-  auto checker = std::make_unique<NothingLost>(checks.group.origins, stale_readers);
+  auto checker = std::make_unique<NoLostWrites>(checks.group.origins, stale_readers);
   if (!has_checker(checks.checkers, checker->name())) checks.checkers.push_back(std::move(checker));
 }
 

@@ -24,7 +24,7 @@ struct GroupChecks {
   std::vector<OmittedInvariant> omitted;
 };
 
-// The ledger checks this of idempotent services, and nothing-lost of every store and consumer.
+// The ledger checks this of idempotent services, and no-lost-writes of every store and consumer.
 inline constexpr std::string_view kEffectsOnce = "effects-once";
 inline constexpr std::string_view kEffectsOnceClaim =
     "An idempotent service applies the side effect of a request at most once";

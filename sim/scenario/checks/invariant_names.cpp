@@ -17,7 +17,7 @@ std::vector<std::string> invariant_names(const SystemGraph& system) {
     // Another variant, or a setting, may give the group a direct client.
     for (const auto& checker : make_checkers(*group.kind, {group.name, group.nodes, &group.values}))
       add(checker->name());
-    if (group.kind->store || group.kind->consumer) add(NothingLost({}).name());
+    if (group.kind->store || group.kind->consumer) add(NoLostWrites({}).name());
     if (can_be_idempotent(*group.kind)) add(std::string(kEffectsOnce));
     if (group.kind->store) add(std::string(kCopiesAgree));
     if (!group.handlers.empty()) add(std::string(kAllOrUndone));

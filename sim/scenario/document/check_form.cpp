@@ -92,9 +92,9 @@ class FormCheck {
 
 void check_form(const YamlNode& root, const language::Section& file, Reporter& reporter) {
   const YamlNode* version = child(root, file.keys.front().name());
-  if (version != nullptr && read_integer(version->text).value_or(language::kVersion) != language::kVersion)
+  if (version != nullptr && read_integer(version->text).value_or(file.version) != file.version)
     reporter.error(version->place,
-                   fmt::format("this Orrery reads {} format {}, not {}", file.name, language::kVersion, version->text));
+                   fmt::format("this Orrery reads {} format {}, not {}", file.name, file.version, version->text));
   else
     FormCheck(file.name, reporter).check_section(root, file);
 }

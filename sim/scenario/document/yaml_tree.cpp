@@ -407,7 +407,7 @@ std::optional<YamlNode> parse_yaml(const std::string& text, Reporter& reporter, 
   if (reporter.error_count() != errors_before) return std::nullopt;
   std::optional<YamlNode> root = builder.take();
   if (!root) {
-    reporter.error({source, 1, 1}, "the file is empty: a scenario begins with 'orrery: 1'");
+    reporter.error({source, 1, 1}, "the file is empty: a scenario begins with 'orrery: 2'");
     return std::nullopt;
   }
   restore_python_spellings(*root, looks_like_json(text));

@@ -6,7 +6,6 @@
 #include <fmt/ranges.h>
 
 #include "core/statistic.h"
-#include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "text/quoted.h"
@@ -68,10 +67,9 @@ std::size_t known_metric_end(std::string_view text) {
 std::string comparable_measure(std::string_view text) {
   const MeasureWords parts = split_measure(text);
   const auto statistic = read_statistic(parts.statistic.value_or(""));
-  const std::string metric = parts.metric_name();
   return fmt::format("{}\n{}\n{}\n{}\n{}", parts.variant.value_or(""),
-                     statistic ? statistic->name() : std::string(parts.statistic.value_or("")),
-                     declared_name(NameCategory::metric, metric), parts.of.value_or(""), parts.window());
+                     statistic ? statistic->name() : std::string(parts.statistic.value_or("")), parts.metric_name(),
+                     parts.of.value_or(""), parts.window());
 }
 
 }  // namespace

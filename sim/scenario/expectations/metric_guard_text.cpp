@@ -6,7 +6,6 @@
 
 #include "core/statistic.h"
 #include "kit/metric_guards.h"
-#include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/diagnostics.h"
 #include "scenario/expectations/measure_words.h"
@@ -28,7 +27,7 @@ namespace {
 using GuardError = tl::unexpected<std::string>;
 
 tl::expected<const Metric*, std::string> guarded_metric(std::string_view name, std::string_view statistic) {
-  const Metric* metric = find_metric(declared_name(NameCategory::metric, name));
+  const Metric* metric = find_metric(name);
   if (metric == nullptr) {
     const std::string nearest = metric_hint(name);
     return GuardError(fmt::format("unknown metric {}; {}", in_quotes(name),

@@ -10,7 +10,6 @@
 #include "core/value_text.h"
 #include "faults/fault_times.h"
 #include "kit/metric.h"
-#include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/expectations/condition_words.h"
@@ -146,7 +145,6 @@ class ExpectationReader {
 
   void read_invariants() {
     read_subject(ExpectationKind::invariants, "invariants");
-    out_.subject = declared_name(NameCategory::invariant, out_.subject);
     refuse("'invariants'", {"of", "during", "after", "within", "stat", "at_least", "at_most"});
     read_bounds([](std::string_view value) -> tl::expected<double, ValueError> {
       if (value == kViolated) return 0.0;
@@ -177,7 +175,6 @@ class ExpectationReader {
   // What is measured, of whom and when; nullptr where there is no such metric.
   const Metric* read_measured() {
     read_subject(ExpectationKind::metric, "metric");
-    out_.subject = declared_name(NameCategory::metric, out_.subject);
     const Metric* metric = find_metric(out_.subject);
     const bool is_of_links = metric != nullptr && &family_of(*metric) == &link_metrics;
     if (is_of_links)
@@ -245,7 +242,6 @@ class ExpectationReader {
 
   void read_event() {
     read_subject(ExpectationKind::event, "event");
-    out_.subject = declared_name(NameCategory::event, out_.subject);
     refuse("'event'", {"stat"});
     read_of(SelectorUse::expectation);
     read_when();

@@ -9,7 +9,6 @@
 #include "input/data_files.h"
 #include "kit/system_graph.h"
 #include "scenario/checks/check_links.h"
-#include "scenario/language/setting_aliases.h"
 #include "scenario/system/host_settings.h"
 #include "services/calls/policies.h"
 
@@ -66,18 +65,13 @@ class ConfigurationReader {
                            did_you_mean(target, targets));
       return;
     }
-    read_policy(entry, *call, path.substr(dot + 1));
+    read_policy(entry, *call, std::string(path.substr(dot + 1)));
   }
 
-  void read_policy(const YamlEntry& entry, Call& call, std::string_view given) {
-    const PathSpelling spelling = spell_policy(given);
-    const std::string& policy = spelling.declared;
+  void read_policy(const YamlEntry& entry, Call& call, const std::string& policy) {
     const std::string path = fmt::format("calls.{}.{}", call.target, policy);
-    if (const auto [first, is_new] = spellings_.emplace(path, entry.key); !is_new)
-      load_.reporter.error(entry.key_place, two_spellings_text(first->second, entry.key));
-    auto text = read_scalar(load_, entry.value, "a single policy value", entry.key);
+    const auto text = read_scalar(load_, entry.value, "a single policy value", entry.key);
     if (!text) return;
-    if (spelling.given != nullptr) text = spelling.given->to_declared(*text);
     const Parameter* parameter = call_policies.find(policy);
     if (parameter == nullptr || is_fixed_policy(policy)) {
       std::vector<std::string_view> known;
@@ -114,7 +108,6 @@ class ConfigurationReader {
   const Group& group_;
   std::vector<Call> calls_;  // as they would be
   std::vector<ConfigurationChange> changes_;
-  std::map<std::string, std::string> spellings_;  // as given, by declared path
 };
 
 }  // namespace

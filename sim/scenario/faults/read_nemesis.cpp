@@ -8,7 +8,6 @@
 #include "core/check.h"
 #include "core/value_text.h"
 #include "faults/nemesis_reach.h"
-#include "patterns/aliases.h"
 #include "scenario/system/system.h"
 
 namespace orrery {
@@ -55,8 +54,7 @@ class NemesisReader {
     if (!fields_.has("kinds")) return;
     out_.kinds.clear();
     const std::vector<std::string_view> known = nemesis_kinds();
-    for (const auto& [given, place] : fields_.words("kinds")) {
-      const std::string kind(declared_name(NameCategory::fault, given));
+    for (const auto& [kind, place] : fields_.words("kinds")) {
       if (std::find(known.begin(), known.end(), kind) == known.end()) {
         load_.reporter.error(place,
                              fmt::format("a nemesis cannot inject {}; expected {}", in_quotes(kind), one_of(known, 20)),

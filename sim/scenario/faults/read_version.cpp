@@ -78,7 +78,7 @@ class VersionReader {
   ParameterValues changed_values(Place place) {
     Reporter found = load_.reporter;
     LoadContext load{found, load_.directory};
-    resolve_aliases(load, root_);
+    translate_manifests(load, root_);
     static const language::Section only_system{"", "", {language::scenario.find("system"), 1}};
     const ReadSystem system = read_system(load, Fields(load, root_, only_system, "", place)).value_or(ReadSystem());
     for (Reporter::Found one : found.found()) {

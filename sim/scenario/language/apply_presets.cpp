@@ -7,11 +7,10 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/language/path_spelling.h"
 #include "scenario/language/product_sections.h"
-#include "scenario/language/setting_aliases.h"
 #include "scenario/language/stored_settings.h"
 #include "services/calls/policies.h"
 #include "text/ascii.h"
@@ -66,10 +65,6 @@ std::string highest_text(const Parameter& parameter) {
   return std::string(parameter.type == ParameterType::size ? "1024GiB" : kLongestTime);
 }
 
-std::string respelt(std::string_view spellings, std::string_view text) {
-  return Alias{{}, {}, {}, {}, spellings}.to_declared(text);
-}
-
 // Converts a time or size in the product's syntax. Any other text is left to the scenario language.
 std::string in_own_units(const ProductSyntax& syntax, ParameterType type, const std::string& text) {
   constexpr std::string_view kDigits = "0123456789.";
@@ -78,7 +73,7 @@ std::string in_own_units(const ProductSyntax& syntax, ParameterType type, const 
     const std::string_view digits = rest.substr(0, rest.find_first_not_of(kDigits));
     const std::string_view term = rest.substr(0, rest.find_first_of(kDigits, digits.size()));
     const std::string_view unit = ascii::trimmed(term.substr(digits.size()));
-    const std::string meaning = respelt(syntax.units, unit);
+    const std::string meaning = translated_word(syntax.units, unit);
     const auto number = read_number(digits);
     const auto factor = amount_of(type, meaning == unit ? "1" + meaning : meaning);
     if (!number || !factor || (term != rest && !syntax.has_sums)) return text;
@@ -93,14 +88,14 @@ std::string in_own_units(const ProductSyntax& syntax, ParameterType type, const 
 // The value as the scenario language writes it.
 std::string in_scenario_language(const ProductSyntax& syntax, const ProductSetting& setting, ParameterType type,
                                  std::string text) {
-  if (type == ParameterType::boolean) return respelt("yes=true on=true no=false off=false", text);
+  if (type == ParameterType::boolean) return translated_word("yes=true on=true no=false off=false", text);
   // PyYAML saves nginx's `off` as false.
-  if (type == ParameterType::text) text = respelt("false=off False=off", text);
-  if (std::string special = respelt(setting.spellings(), text); special != text) return special;
+  if (type == ParameterType::text) text = translated_word("false=off False=off", text);
+  if (std::string special = translated_word(setting.spellings(), text); special != text) return special;
   if (read_number(text)) text += setting.unit;
   if (type == ParameterType::duration || type == ParameterType::size) text = in_own_units(syntax, type, text);
   if (type == ParameterType::duration && amount_of(type, text) > amount_of(type, kLongestTime)) text = kLongestTime;
-  const std::string zero = respelt(setting.spellings(), "0");
+  const std::string zero = translated_word(setting.spellings(), "0");
   return zero != "0" && amount_of(type, text) == 0 ? zero : text;
 }
 

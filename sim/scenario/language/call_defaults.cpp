@@ -5,6 +5,7 @@
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/apply_presets.h"
+#include "scenario/language/manifest_fragment.h"
 #include "scenario/language/settings.h"
 #include "scenario/system/system.h"
 #include "services/calls/policies.h"
@@ -89,7 +90,7 @@ std::optional<YamlNode> inherited_policy(const YamlNode& root, std::string_view 
   LoadContext load{unread, {}};
   YamlNode alone = empty_map(), call = empty_map();
   alone.entries.push_back(*given);
-  resolve_aliases(load, alone);
+  translate_manifests(load, alone);
   inherit(load, *node_at_keys(root, {"system", std::string(keys[1])}), alone.entries.front().value, call, "");
   const YamlNode* found = node_at_keys(call, std::vector<std::string>(keys.begin() + 4, keys.end()));
   return found != nullptr ? std::optional(*found) : std::nullopt;

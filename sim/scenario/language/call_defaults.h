@@ -8,7 +8,7 @@ namespace orrery {
 inline constexpr std::string_view kCallDefaults = "call_defaults";
 
 // Checks the defaults, and adds to each call those that it does not set. An added value keeps its place in the file.
-// Aliases must be resolved.
+// Manifests must be translated.
 void apply_call_defaults(LoadContext& load, YamlNode& root);
 
 // What the defaults give to system.GROUP.calls.TARGET.POLICY, in declared names. Nothing for any other path.

@@ -10,6 +10,7 @@
 #include "patterns/presets.h"
 #include "patterns/registry.h"
 #include "scenario/diagnostics.h"
+#include "scenario/migration/old_names.h"
 #include "scenario/system/system.h"
 #include "services/calls/policies.h"
 #include "text/words.h"
@@ -50,7 +51,7 @@ constexpr auto kEverydayMetrics = std::to_array<EverydayPart>({
     {"queue queue_length queue_size queue_depth", "did you mean 'mean_queue_length' or 'max_queue_length'?"},
     {"cache_hit_rate hit_ratio", "did you mean 'hit_rate'?"},
     {"data_loss lost_writes lost_data", "did you mean 'data_lost'?"},
-    {"cpu", "did you mean 'cpu_utilisation', or 'utilisation' for the workers?"},
+    {"cpu", "did you mean 'cpu_utilization', or 'utilization' for the workers?"},
 });
 
 // Gives one spelling to "LoadBalancer", "load_balancers" and "load-balancer".
@@ -87,6 +88,8 @@ std::string policy_hint(std::string_view word) {
 }
 
 std::string metric_hint(std::string_view name) {
+  if (const std::string now = migration::current_name(migration::NameKind::metric, name); now != name)
+    return did_you_mean(name, {now});
   const std::string spelling = plain_spelling(name);
   for (const EverydayPart& metric : kEverydayMetrics)
     if (std::ranges::count(words(metric.words), spelling, plain_spelling) > 0) return std::string(metric.hint);

@@ -9,6 +9,7 @@
 #include "patterns/registry.h"
 #include "scenario/language/everyday_names.h"
 #include "scenario/language/manifest_names.h"
+#include "scenario/migration/old_names.h"
 
 namespace orrery {
 namespace {
@@ -83,6 +84,7 @@ bool is_misspelt(const YamlNode& map, std::string_view key, const std::vector<st
 
 std::string known_keys_note(std::string_view key, const std::vector<std::string_view>& known,
                             std::string_view described) {
+  if (std::string note = migration::replacement_among(key, known).note; !note.empty()) return note;
   const NodeKind* kind = find_node_kind(described);
   if (kind != nullptr && has_all_policies(*kind))
     if (const std::string hint = policy_hint(key); !hint.empty()) return hint;

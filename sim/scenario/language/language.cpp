@@ -260,7 +260,8 @@ constexpr Key kShow[] = {
 };
 
 constexpr Key kScenario[] = {
-    required_value("orrery", integer, "", "Version of the file format; must be 1"),
+    required_value("orrery", integer, "",
+                   "Version of the file format: 2. A file of format 1 is upgraded as it is read"),
     required_value("title", text, "", "One-line title of the scenario"),
     shaped("patterns", Shape::words, "Patterns that the scenario demonstrates"),
     shaped("terms", Shape::words, "Glossary terms that the scenario teaches; search finds it by them"),
@@ -321,7 +322,8 @@ constexpr Key kTarget[] = {
 };
 
 constexpr Key kExperiment[] = {
-    required_value("experiment", integer, "", "Version of the file format; must be 1"),
+    required_value("experiment", integer, "",
+                   "Version of the file format: 2. A file of format 1 is upgraded as it is read"),
     value("title", text, "", "", "One-line title of the experiment; by default the scenario's title"),
     value("story", text, "", "", "Introduction for the reader: what the experiment compares and why"),
     required_value("scenario", text, "",

@@ -41,6 +41,9 @@ enum class Shape : std::uint8_t {
   section_list,  // a list of such maps
 };
 
+// The current version of the format. scenario/migration upgrades files of format 1.
+inline constexpr int kVersion = 2;
+
 struct Section;
 
 struct Key {
@@ -61,6 +64,7 @@ struct Section {
   bool is_file = false;      // the top level of a file; its first key holds the version of the format
   bool is_literal = false;   // `none` is a word like any other, and no key may be left empty
   bool may_be_text = false;  // a text may replace the map
+  int version = kVersion;    // of a file
 
   // nullptr where there is none.
   const Key* find(std::string_view key) const;
@@ -83,9 +87,6 @@ constexpr Key required_shaped(std::string_view name, Shape shape, std::string_vi
 
 // The sections of a lesson or exercise file, the top level first.
 using Format = std::span<const Section* const>;
-
-// The version of the format that this Orrery reads.
-inline constexpr int kVersion = 1;
 
 extern const Section scenario, network, zone, zone_link, host, stream, condition, group, call, handler, step, selector,
     fault, nemesis, variant, knob, expectation, show;

@@ -66,7 +66,7 @@ FileKeys declared_keys(const std::string& group, std::string_view path) {
 
 // The value as Kubernetes spells it, such as 60 for 1min. A value that it cannot express keeps its unit, which
 // is a mistake.
-std::string kubernetes_text(const Alias* alias, const std::string& text) {
+std::string kubernetes_text(const ManifestName* alias, const std::string& text) {
   if (alias == nullptr) return text;
   const std::string converted = alias->from_declared(text);
   const bool is_expressible = alias->unit.empty() || read_integer(converted).has_value();

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "core/value_text.h"
+#include "patterns/presets.h"
 #include "services/deployment/deployment_settings.h"
 #include "text/ascii.h"
 #include "text/words.h"
@@ -100,7 +102,7 @@ std::string_view path_meant(std::string_view key) {
       return path_below("deployment", top);
   for (const auto& [guesses, path] : kDeploymentGuesses)
     if (std::ranges::count(words(guesses), letters) > 0) return path_below("deployment", path);
-  for (const Alias& alias : manifest_aliases())
+  for (const ManifestName& alias : manifest_names())
     if (alias.declared != "count" && only_letters(parts_between(alias.spelling, ".")[0]) == letters)
       return alias.declared;
   return {};
@@ -108,14 +110,28 @@ std::string_view path_meant(std::string_view key) {
 
 }  // namespace
 
-std::span<const Alias> manifest_aliases() {
-  static const std::vector<Alias> all = [] {
-    std::vector<Alias> list{{NameCategory::setting, "deployment", "replicas", "count"}};
+std::string ManifestName::to_declared(std::string_view value) const {
+  return !unit.empty() && read_number(value) ? std::string(value).append(unit) : translated_word(words, value);
+}
+
+std::string ManifestName::from_declared(std::string_view value) const {
+  for (const std::string_view pair : orrery::words(words))
+    if (const std::size_t sign = pair.find('='); pair.substr(sign + 1) == value)
+      return std::string(pair.substr(0, sign));
+  if (unit.empty()) return std::string(value);
+  // Duration::seconds() multiplies, and so gives 60.00000000000001 for a minute.
+  if (const auto duration = read_duration(value))
+    return fmt::format("{}", static_cast<double>(duration->nanoseconds()) / 1e9);
+  return std::string(value.substr(0, value.find('%')));
+}
+
+std::span<const ManifestName> manifest_names() {
+  static const std::vector<ManifestName> all = [] {
+    std::vector<ManifestName> list{{"deployment", "replicas", "count"}};
     for (const ManifestRow& row : kManifestRows)
       for (const std::string_view map : row.maps.empty() ? std::vector{row.maps} : words(row.maps)) {
         const std::string_view scope = path_below("deployment", map);
-        Alias alias{
-            NameCategory::setting, scope, row.spelling, path_below(scope, row.declared), row.words, 0, row.unit};
+        ManifestName alias{scope, row.spelling, path_below(scope, row.declared), row.words, row.unit};
         list.push_back(alias);
         // The keys of an autoscaler's manifest may also stand next to those of the Deployment.
         alias.scope = "deployment";
@@ -128,7 +144,7 @@ std::span<const Alias> manifest_aliases() {
 
 ManifestPath ManifestPath::below(std::string_view key) const {
   const std::string whole = fmt::format("{}.{}", path, key);
-  for (const Alias& one : manifest_aliases())
+  for (const ManifestName& one : manifest_names())
     if (whole.ends_with(one.spelling) && whole == fmt::format("{}.{}", one.scope, one.spelling))
       return {std::string(one.declared), &one};
   return {whole};
@@ -136,7 +152,7 @@ ManifestPath ManifestPath::below(std::string_view key) const {
 
 std::vector<std::string_view> ManifestPath::next_keys() const {
   std::vector<std::string_view> keys;
-  for (const Alias& one : manifest_aliases()) {
+  for (const ManifestName& one : manifest_names()) {
     if (!path.starts_with(one.scope) || !fmt::format("{}.{}", one.scope, one.spelling).starts_with(path + "."))
       continue;
     const std::string_view key = parts_between(one.spelling.substr(path.size() - one.scope.size()), ".")[0];

@@ -20,7 +20,7 @@
 #include "scenario/language/fields.h"
 #include "scenario/language/language.h"
 #include "scenario/language/manifest_fragment.h"
-#include "scenario/language/setting_aliases.h"
+#include "scenario/language/manifest_names.h"
 #include "scenario/system/derived_settings.h"
 #include "scenario/system/regions.h"
 #include "services/calls/policies.h"
@@ -350,44 +350,6 @@ Json deployment_schema() {
   return schema;
 }
 
-void add_spellings(Json& names, NameCategory category, std::string_view declared) {
-  names.push_back(declared);
-  for (const Alias* alias : aliases_of(category, declared)) names.push_back(alias->spelling);
-}
-
-// Allows the alias instead of the declared key, but not both. `at` is where the object's keys start in the path.
-void add_alias(Json& object, const Alias& alias, std::size_t at = 0) {
-  if (object.contains("anyOf")) return add_alias(object["anyOf"][0], alias, at);  // an optional section
-  const std::size_t dot = alias.declared.find('.', at);
-  const std::string key(alias.declared.substr(at, dot - at));
-  if (!object.contains("properties") || !object["properties"].contains(key)) return;
-  Json& properties = object["properties"];
-  if (dot != std::string_view::npos) return add_alias(properties[key], alias, dot + 1);
-  const std::string spelling(alias.spelling.substr(at));
-  Json schema = properties[key];
-  if (const Parameter* parameter = alias_parameter(alias)) {
-    if (alias.converts_values())
-      schema = is_optional(*parameter) ? or_absent(value_schema(*parameter)) : value_schema(*parameter);
-    schema = described(std::move(schema), *parameter);
-  }
-  properties[spelling] = std::move(schema);
-  object["dependentSchemas"][spelling]["properties"][key] = false;
-  if (!object.contains("required") || std::erase(object["required"].get_ref<Json::array_t&>(), Json(key)) == 0) return;
-  Json choices = Json::array({{{"required", {key}}}});
-  for (const Alias* other : aliases_of(alias.category, alias.declared, alias.scope))
-    choices.push_back({{"required", {other->spelling.substr(at)}}});
-  object["allOf"].push_back({{"anyOf", std::move(choices)}});
-}
-
-// Inner keys first: the alias of a section copies the section's schema.
-void add_setting_aliases(Json& object, std::string_view scope) {
-  std::vector<const Alias*> rows;
-  for (const Alias& alias : aliases())
-    if (alias.category == NameCategory::setting && alias.scope == scope) rows.push_back(&alias);
-  std::ranges::stable_sort(rows, std::greater(), [](const Alias* row) { return row->declared.size(); });
-  for (const Alias* row : rows) add_alias(object, *row);
-}
-
 Json call_schema() {
   Json schema = object_schema(language::call);
   add_parameters(schema, call_policies);
@@ -403,11 +365,9 @@ void add_product_settings(Json& group, const Preset& preset) {
     if (!group.contains("if")) {
       group["if"] = {{"required", {"like"}}};
       group["else"]["properties"]["calls"] = group["properties"]["calls"];
-      Json call = call_schema();
-      add_setting_aliases(call, language::call.name);
       group["properties"]["calls"] = {{"type", "object"},
                                       {"description", language::group.find("calls")->parameter.help},
-                                      {"additionalProperties", or_none(std::move(call))}};
+                                      {"additionalProperties", or_none(call_schema())}};
     }
     holders = {&group["properties"]["calls"]["additionalProperties"]["anyOf"][0]["properties"], &group["properties"]};
   }
@@ -436,14 +396,9 @@ Json kind_schema(const NodeKind& kind) {
   Json schema = object_schema(language::group);
   schema["description"] = kind.help;
   schema["properties"]["kind"] = {{"const", kind.name}, {"description", kind.help}};
-  if (!aliases_of(NameCategory::kind, kind.name).empty()) {
-    schema["properties"]["kind"].erase("const");
-    add_spellings(schema["properties"]["kind"]["enum"], NameCategory::kind, kind.name);
-  }
   if (!has_steps(kind)) schema["properties"].erase("handles");
   if (!kind.caller) schema["properties"].erase("calls");
   add_parameters(schema, *kind.parameters);
-  for (const std::string_view scope : {kind.name, language::group.name}) add_setting_aliases(schema, scope);
   for (const Preset* preset : presets_of(kind)) add_product_settings(schema, *preset);
   return schema;
 }
@@ -464,8 +419,6 @@ Json verb_schema(const FaultVerb& verb) {
   for (const char* key : {"at", "every", "during"})
     if (schema["properties"].contains(key)) schedules.push_back({{"required", {key}}});
   schema["oneOf"] = std::move(schedules);
-  for (const std::string_view scope : {verb.name.text(), language::fault.name}) add_setting_aliases(schema, scope);
-  for (const Alias* alias : aliases_of(NameCategory::fault, name)) add_alias(schema, *alias);
   return schema;
 }
 
@@ -479,7 +432,7 @@ Json one_of_definitions(const std::vector<std::string>& names) {
 Json expectation_schema() {
   Json schema = object_schema(language::expectation);
   Json metrics = Json::array();
-  for (const Metric* metric : orrery::metrics()) add_spellings(metrics, NameCategory::metric, metric->name);
+  for (const Metric* metric : orrery::metrics()) metrics.push_back(metric->name);
   for (const auto& [name, metric] : delay_metrics()) metrics.push_back(name);
   schema["properties"]["metric"] = {{"enum", std::move(metrics)},
                                     {"description", language::expectation.find("metric")->parameter.help}};
@@ -503,7 +456,7 @@ Json network_schema() {
 Json nemesis_schema() {
   Json schema = object_schema(language::nemesis);
   Json kinds = Json::array();
-  for (const std::string_view kind : nemesis_kinds()) add_spellings(kinds, NameCategory::fault, kind);
+  for (const std::string_view kind : nemesis_kinds()) kinds.push_back(kind);
   schema["properties"]["kinds"] = {{"type", "array"},
                                    {"items", {{"enum", std::move(kinds)}}},
                                    {"minItems", 1},
@@ -527,7 +480,6 @@ Json definitions() {
   defs["nemesis"] = nemesis_schema();
   defs["call"] = call_schema();
   defs["deployment"] = deployment_schema();
-  for (const auto& item : defs.items()) add_setting_aliases(item.value(), item.key());
 
   std::vector<std::string> names;
   for (const NodeKind& kind : node_kinds()) {
@@ -547,8 +499,7 @@ Json definitions() {
 
 Json top_schema(const language::Section& section) {
   Json schema = object_schema(section);
-  add_setting_aliases(schema, section.name);
-  schema["properties"][std::string(section.keys.front().name())]["const"] = language::kVersion;
+  schema["properties"][std::string(section.keys.front().name())]["const"] = section.version;
   schema["patternProperties"] = {{"^(x-|\\$schema$)", Json::object()}};
   return schema;
 }

@@ -307,7 +307,7 @@ std::optional<tl::expected<Setting, SettingError>> find_version_setting(const Ya
     Setting setting;
     setting.keys = {"faults", id, "set", key};
     setting.parameter = of_group->parameter;
-    setting.spelling = {std::string(path), setting.keys, key};
+    setting.spelling = {std::string(path), setting.keys};
     return setting;
   }
   return std::nullopt;
@@ -336,7 +336,7 @@ std::optional<Setting> find_product_setting(const YamlNode& root, std::string_vi
         setting.keys.insert(setting.keys.end(), keys.begin(), keys.end());
         setting.is_optional = product.type == ParameterType::section;
         if (!setting.is_optional) setting.parameter = preset.parameters().find(product.name);
-        setting.spelling = {std::string(path), setting.keys, setting.keys.back()};
+        setting.spelling = {std::string(path), setting.keys};
         return setting;
       }
     }
@@ -412,11 +412,10 @@ tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::stri
       setting->parameter = with_default(*setting->parameter, implied->text);
   setting->keys = spelling.file_keys;
   setting->spelling = spelling;
-  if (setting->parameter != nullptr && spelling.given != nullptr) setting->parameter = alias_parameter(*spelling.given);
-  if (setting->inherited && setting->parameter != nullptr) {
-    const std::string text = flow_text(*setting->inherited);
-    setting->parameter = with_default(*setting->parameter, spelling.given ? spelling.given->from_declared(text) : text);
-  }
+  if (setting->parameter != nullptr && spelling.given != nullptr)
+    setting->parameter = manifest_parameter(*spelling.given);
+  if (setting->inherited && setting->parameter != nullptr)
+    setting->parameter = with_default(*setting->parameter, flow_text(*setting->inherited));
   return setting;
 }
 
@@ -438,9 +437,7 @@ void apply_setting(YamlNode& root, const Setting& setting, YamlNode value) {
   }
   YamlNode* node = &root;
   for (std::size_t i = 0; i + 1 < setting.keys.size(); ++i) node = step(*node, setting.keys[i], value.place);
-  // The new value belongs to the given spelling, so the file's key takes that spelling.
-  const std::string& last = setting.spelling.given_key;
-  if (YamlEntry* entry = node->find(setting.keys.back())) entry->key = last;
+  const std::string& last = setting.keys.back();
   // Without its `none`, the policy of a call would be inherited again.
   const bool may_inherit = setting.keys.size() > 4 && setting.keys[2] == "calls" && root.find(kCallDefaults) != nullptr;
   if (setting.is_optional && value.is_none() && !may_inherit) {

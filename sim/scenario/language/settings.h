@@ -12,7 +12,7 @@
 
 #include "core/parameters.h"
 #include "scenario/document/yaml_tree.h"
-#include "scenario/language/setting_aliases.h"
+#include "scenario/language/path_spelling.h"
 
 namespace orrery {
 

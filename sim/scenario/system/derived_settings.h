@@ -13,7 +13,7 @@ namespace orrery {
 bool is_derivable(const Parameter& setting);
 
 // Writes into the tree the `count` of a group beside another, and each derivable setting that only one group satisfies.
-// Aliases and presets must be resolved.
+// Manifests and presets must be resolved.
 void derive_settings(YamlNode& root);
 
 // The entries of `calls` that CallerRole declares for a group without that key. Empty if the choice is open.

@@ -34,7 +34,7 @@ std::vector<std::unique_ptr<Checker>> database_checkers(const CheckedGroup& grou
   if (!settings.is_linearizable()) {
     const bool has_fresh_reads = group.has_plain_ways && !settings.standbys_serve_reads;
     checkers.push_back(
-        std::make_unique<NothingLost>(group.origins, has_fresh_reads ? std::vector<NodeId>() : group.origins));
+        std::make_unique<NoLostWrites>(group.origins, has_fresh_reads ? std::vector<NodeId>() : group.origins));
   } else if (group.has_plain_ways && settings.data == "key-value") {
     checkers.push_back(std::make_unique<Linearizability>(group.origins));
   }

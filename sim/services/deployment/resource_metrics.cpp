@@ -17,7 +17,7 @@ constexpr Metric kResourceMetrics[] = {
      .help = "Mean number of cores in use, over all instances of groups with a `deployment`. CPU time and memory are "
              "sampled every 500 ms",
      .caption = {"cores in use", Aggregation::trailing}},
-    {.name = "cpu_utilisation",
+    {.name = "cpu_utilization",
      .unit = MetricUnit::percent,
      .help = "CPU time of the busiest instance, as a percentage of what its cores and its CPU limit allow while it "
              "runs. Undefined without either. An autoscaler compares with the request instead",
@@ -75,7 +75,7 @@ class ResourceMeasure final : public Measure {
       const double allowed = process.allowed.total();
       busiest = std::max(busiest, quotient_of(std::min(process.used.total(), allowed), allowed));
     }
-    if (metric == "cpu_utilisation" || processes_.empty()) return busiest;
+    if (metric == "cpu_utilization" || processes_.empty()) return busiest;
     return quotient_of(used, static_cast<double>(window().length(end()).nanoseconds()));
   }
 

@@ -7,7 +7,7 @@ namespace orrery {
 namespace {
 
 constexpr Metric kOfLinks[] = {
-    {.name = "link_utilisation",
+    {.name = "link_utilization",
      .unit = MetricUnit::percent,
      .help = "Percentage of a link's bandwidth that is used. `of` names one direction of a link, such as office -> "
              "cloud, or a link of a platform file. Without `of`, that of the busiest link"},
@@ -72,7 +72,7 @@ std::optional<double> LinkMeasure::figure(std::string_view metric, std::string_v
     busiest = std::max(busiest, utilisation(link));
     if (!statistic.empty()) delay = std::max(delay, statistic_of(links_[link]->waits, statistic));
   }
-  return metric == "link_utilisation" ? busiest : delay;
+  return metric == "link_utilization" ? busiest : delay;
 }
 
 Histogram LinkMeasure::histogram(std::string_view /*metric*/) const {

@@ -11,7 +11,7 @@ namespace orrery {
 namespace {
 
 constexpr Metric kOfLoad[] = {
-    {.name = "utilisation",
+    {.name = "utilization",
      .unit = MetricUnit::percent,
      .help =
          "Percentage of the workers' time that is occupied, including the time spent waiting for calls and locks. Of "
@@ -178,14 +178,14 @@ std::optional<double> LoadMeasure::figure(std::string_view metric, std::string_v
   if (instances_.empty() || slice_length_ <= Duration()) return std::nullopt;
   if (metric == "server_latency") return statistic_of(latency_, statistic);
   if (metric == "abandoned_work") return static_cast<double>(abandoned_);
-  if (metric == "utilisation" || metric == "mean_busy_workers") {
+  if (metric == "utilization" || metric == "mean_busy_workers") {
     std::optional<double> figure;
     for (const auto& [node, instance] : instances_) {
       const double idle = instance.in_progress.time_at_zero().seconds() / (slice_length_.seconds() * kSlices);
       const double share = is_unlimited(instance.workers) ? 0
                            : instance.workers > 0         ? instance.busy.mean() / static_cast<double>(instance.workers)
                                                           : 1 - idle;
-      if (metric == "utilisation" && (instance.workers > 0 || succeeded_ + failed_ > 0))
+      if (metric == "utilization" && (instance.workers > 0 || succeeded_ + failed_ > 0))
         figure = std::max(figure.value_or(0), std::min(share / presence(node), std::max(share, 1.0)));
       else if (instance.workers > 0)
         figure = figure.value_or(0) + instance.busy.mean();

@@ -27,7 +27,7 @@ constexpr Metric kOfStaleness[] = {
      .harm = Harm::stale_reads,
      .finding = "{group} missed its own write in {amount} of reads",
      .is_safety = true},
-    {.name = "reads_gone_back",
+    {.name = "non_monotonic_reads",
      .unit = MetricUnit::percent,
      .help = "Monotonic-reads violations: percentage of reads that returned an older write than the same client had "
              "already read",
@@ -92,7 +92,7 @@ void StalenessMeasure::on_record(const Record& record) {
 
 std::optional<double> StalenessMeasure::figure(std::string_view metric, std::string_view statistic) const {
   if (metric == "stale_reads") return quotient_of(stale_.total(), age_.count());
-  if (metric == "reads_gone_back") return quotient_of(gone_back_.total(), age_.count());
+  if (metric == "non_monotonic_reads") return quotient_of(gone_back_.total(), age_.count());
   if (metric == "own_writes_missed") return quotient_of(own_missed_.total(), of_own_.total());
   return statistic_of(histogram(metric), statistic);
 }
@@ -110,7 +110,7 @@ std::optional<FigureRange> StalenessMeasure::range(std::string_view metric, std:
            request.operation == client_history::kGet.id();
   });
   if (metric == "stale_reads") return range_of_share(stale_.total(), age_.count(), hung);
-  if (metric == "reads_gone_back") return range_of_share(gone_back_.total(), age_.count(), hung);
+  if (metric == "non_monotonic_reads") return range_of_share(gone_back_.total(), age_.count(), hung);
   if (metric == "own_writes_missed") return range_of_share(own_missed_.total(), of_own_.total(), hung);
   return range_of_statistic(histogram(metric), statistic, hung);
 }

@@ -14,6 +14,7 @@
 #include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/migration/migration.h"
 #include "scenario/stored_text.h"
 #include "teaching/catalog.h"
 #include "teaching/challenge/offers.h"
@@ -224,7 +225,8 @@ std::string OpenSetting::allowed_text() const {
 tl::expected<Challenge, std::string> read_challenge_text(const std::string& text, const std::string& path) {
   Reporter reporter;
   reporter.add_source(path, text);
-  const auto root = parse_yaml(text, reporter);
+  auto root = parse_yaml(text, reporter);
+  if (root) migration::migrate(*root);
   if (root) check_form(*root, *file_format().front(), reporter);
   if (!root || reporter.has_errors()) return tl::unexpected(reporter.errors().str());
   Challenge challenge;

@@ -9,6 +9,7 @@
 #include "editing/knob_values.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/migration/migration.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/rebuild.h"
@@ -99,6 +100,7 @@ tl::expected<YamlNode, Problem> parse_design(const std::string& text) {
   }
   if (!root || child(*root, "system") == nullptr)
     return tl::unexpected(Problem{1, 1, "This is not a design, because it has no `system`."});
+  migration::migrate(*root);
   return *std::move(root);
 }
 

@@ -49,7 +49,8 @@ constexpr language::Section kStage{
     .name = "stage", .help = "A run that judges the design", .keys = kStageKeys, .is_literal = true};
 
 constexpr language::Key kChallengeKeys[] = {
-    required_value("orrery-challenge", ParameterType::integer, "0..", "Version of the file format; must be 1"),
+    required_value("orrery-challenge", ParameterType::integer, "0..",
+                   "Version of the file format: 2. A file of format 1 is upgraded as it is read"),
     required_value("title", ParameterType::text, "", "Title of the challenge"),
     language::value("minutes", ParameterType::integer, "0", kAmounts, "The time that a student needs"),
     required_value("brief", ParameterType::text, "", "The story and the task, as plain text"),

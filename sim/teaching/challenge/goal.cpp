@@ -15,7 +15,7 @@ namespace {
 // It bounds the work for a text with very many groups.
 constexpr int kCandidatesMax = 8;
 
-// Aliases are resolved in the expanded tree, so every setting that names the group is found there.
+// Manifests are translated in the expanded tree, so every setting that names the group is found there.
 Goal with_exchange(const Goal& goal, const std::string& one, const std::string& other) {
   Names exchange, all = goal.names;
   exchange.exchange(one, other);

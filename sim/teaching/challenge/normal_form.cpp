@@ -17,7 +17,7 @@
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/call_defaults.h"
-#include "scenario/language/setting_aliases.h"
+#include "scenario/language/manifest_fragment.h"
 #include "scenario/stored_text.h"
 #include "scenario/system/derived_settings.h"
 #include "scenario/system/read_calls.h"
@@ -377,7 +377,7 @@ std::string normal_value(const Parameter& parameter, const YamlNode& node) {
 YamlNode expanded_tree(YamlNode tree, Reporter& reporter) {
   const QuietLoad no_files;
   LoadContext load{reporter, {}};
-  resolve_aliases(load, tree);
+  translate_manifests(load, tree);
   apply_call_defaults(load, tree);
   apply_presets(load, tree);
   derive_settings(tree);

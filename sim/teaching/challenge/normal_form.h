@@ -9,8 +9,9 @@
 
 namespace orrery::challenge {
 
-// The tree as the loader prepares it: with declared names in place of aliases, and with the values of `call_defaults`,
-// presets and derived settings written out. Nodes keep their places. An entry that causes an error may be missing.
+// The tree as the loader prepares it: with declared names in place of a manifest's, and with the values of
+// `call_defaults`, presets and derived settings written out. Nodes keep their places. An entry that causes an error may
+// be missing.
 YamlNode expanded_tree(YamlNode tree, Reporter& reporter);
 
 // It has the keys of the expanded tree, without defaults and prose, and with the calls that the loader adds. What is

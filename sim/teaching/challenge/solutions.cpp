@@ -7,6 +7,7 @@
 #include "core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/migration/migration.h"
 #include "teaching/challenge/edits.h"
 #include "text/ascii.h"
 
@@ -57,8 +58,11 @@ tl::expected<std::vector<Solution>, std::string> read_solutions(const Challenge&
 }
 
 EditedText with_step(const Challenge& challenge, const Design& design, std::string_view step) {
-  if (const std::string_view value = cut_at(step, "="); !value.empty())
-    return with_value(challenge, design, {std::string(step), flow_yaml(value_node(value))});
+  if (const std::string_view given = cut_at(step, "="); !given.empty()) {
+    // A file of solutions has no version, and so may belong to a challenge of format 1.
+    const auto [path, value] = migration::migrated_override(design.tree, {std::string(step), std::string(given)});
+    return with_value(challenge, design, {path, flow_yaml(value_node(value))});
+  }
   std::string_view number = cut_at(step, "(");
   if (number.ends_with(')')) number.remove_suffix(1);
   const Spot spot = read_spot(cut_at(step, " at "));

@@ -46,7 +46,7 @@ constexpr language::Key kCourseKeys[] = {
     language::required_shaped("units", language::Shape::section_list, "The weeks or chapters, in order", &kCourseUnit),
 };
 constexpr language::Section kCourse{
-    .name = "course", .help = "Top-level keys", .keys = kCourseKeys, .is_file = true, .is_literal = true};
+    .name = "course", .help = "Top-level keys", .keys = kCourseKeys, .is_file = true, .is_literal = true, .version = 1};
 constexpr const language::Section* kCourseFormat[] = {&kCourse, &kCourseUnit, &kCourseItem};
 
 // Of an exercise or a challenge, which several units may list. Empty for other items.

@@ -11,6 +11,7 @@
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
+#include "scenario/migration/migration.h"
 #include "scenario/stored_text.h"
 #include "teaching/exercise/revision.h"
 #include "text/shell_word.h"
@@ -35,7 +36,8 @@ constexpr language::Key kStageKeys[] = {
 constexpr language::Section kStage{
     .name = "stage", .help = "A scenario that judges the submission", .keys = kStageKeys, .is_literal = true};
 constexpr language::Key kExerciseKeys[] = {
-    required_value("orrery-exercise", ParameterType::integer, "0..", "Version of the file format; must be 1"),
+    required_value("orrery-exercise", ParameterType::integer, "0..",
+                   "Version of the file format: 2. A file of format 1 is upgraded as it is read"),
     required_value("title", ParameterType::text, "", "Title of the exercise"),
     language::value("group", ParameterType::text, "", "", "The group of `kind: program` that a submission runs as"),
     language::shaped("groups", language::Shape::text_map,
@@ -178,7 +180,8 @@ tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_fol
   Reporter reporter;
   reporter.add_source(path, source.value_or(""));
   if (!source) reporter.error({0, source.error().line, source.error().column}, source.error().text);
-  const auto root = source ? parse_yaml(*source, reporter) : std::nullopt;
+  auto root = source ? parse_yaml(*source, reporter) : std::nullopt;
+  if (root) migration::migrate(*root);
   if (root) check_form(*root, kExercise, reporter);
   if (!root || reporter.has_errors()) return tl::unexpected(reporter.errors().str());
   exercise.title = text_at(*root, "title");

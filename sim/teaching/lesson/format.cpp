@@ -13,7 +13,8 @@ using language::required_shaped, language::required_value, language::shaped, lan
 extern const Section kRun, kMoment, kStep, kAsk, kChoice, kHighlight, kTry, kKnob, kCommand, kNodeChoices, kReading;
 
 constexpr Key kLessonKeys[] = {
-    required_value("lesson", integer, "0..", "Version of the file format; must be 1"),
+    required_value("lesson", integer, "0..",
+                   "Version of the file format: 2. A file of format 1 is upgraded as it is read"),
     required_value("title", text, "", "Title of the lesson"),
     value("summary", text, "", "", "One or two sentences for the gallery and the first step"),
     value("pattern", text, "", "", "The pattern that it teaches"),

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "teaching/lesson/run_view.h"
@@ -84,7 +83,7 @@ std::function<bool(const Record&)> record_test(const RecordedRun& run, std::stri
     };
   for (const RecordKind kind : kNodeEvents)
     if (record_kind_text(kind) == name) return of_kind(kind, "any");
-  return of_kind(RecordKind::event, declared_name(NameCategory::event, name));
+  return of_kind(RecordKind::event, name);
 }
 
 // A name that nothing in the run could have is a mistake, even where no match would be an answer.
@@ -93,7 +92,7 @@ void check_name(const RunInfo& info, const YamlEntry& match) {
   const std::vector<std::string_view> names = possible_names(info, match.key);
   if (name == "any" || std::ranges::count(names, name) > 0) return;
   if (match.key == "timer" || match.key == "request" || match.key == "response") return;
-  if (match.key == "event" && find_event(name_id(declared_name(NameCategory::event, name))) != nullptr) return;
+  if (match.key == "event" && find_event(name_id(name)) != nullptr) return;
   // Another attempt of a `try` may have the fault.
   throw Mistake{
       match.value.place,
@@ -117,8 +116,7 @@ YamlNode RunView::long_form(const YamlNode& node) const {
   for (const char* key : {"fault", "event"}) {
     const std::vector<std::string_view> names = possible_names(info, key);
     known.insert(known.end(), names.begin(), names.end());
-    const bool is_event = key == std::string_view("event") &&
-                          find_event(name_id(declared_name(NameCategory::event, node.text))) != nullptr;
+    const bool is_event = key == std::string_view("event") && find_event(name_id(node.text)) != nullptr;
     if (!is_event && std::ranges::count(names, fault_id(node.text)) == 0) continue;
     YamlNode map = empty_map();
     map.place = node.place;

@@ -13,6 +13,7 @@
 #include "scenario/document/check_form.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/migration/migration.h"
 #include "teaching/catalog.h"
 #include "teaching/lesson/choices.h"
 #include "teaching/lesson/format.h"
@@ -197,8 +198,10 @@ tl::expected<Lesson, Diagnostics> prepare(const Entry& entry, std::uint64_t seed
     reporter.error({0, source.error().line, source.error().column}, source.error().text);
     return failure();
   }
-  const auto root = parse_yaml(*source, reporter);
+  auto root = parse_yaml(*source, reporter);
   if (!root) return failure();
+  const std::string directory = std::filesystem::absolute(entry.path).parent_path().string();
+  migration::migrate(*root, directory);
   check_form(*root, *file_format().front(), reporter);
   if (reporter.has_errors()) return failure();
   check_head(*root, entry, *source, reporter);
@@ -207,7 +210,6 @@ tl::expected<Lesson, Diagnostics> prepare(const Entry& entry, std::uint64_t seed
   if (reporter.has_errors()) return failure();
 
   const YamlNode* moments = child(*root, "moments");
-  const std::string directory = std::filesystem::absolute(entry.path).parent_path().string();
   const Material material{moments == nullptr ? &empty_map() : moments, plan.names,
                           record_runs(plan.runs, directory, folder, reporter)};
   if (reporter.has_errors()) return failure();

@@ -12,8 +12,8 @@ system:
   directory: { kind: shard-directory, shards: shard, members: 2, pieces: 12, items: 0 }
 faults:
   - { at: 4s, crash: shard-1 }
-  - { at: 5s, give-up-shard: shard-1 }
+  - { at: 5s, abandon-shard: shard-1 }
 expect:
   - { invariants: all }
   - { invariants: linearizability, is: violated }
-  - { invariants: nothing-lost, is: violated }
+  - { invariants: no-lost-writes, is: violated }

@@ -9,4 +9,4 @@ system:
   page: { kind: read-model, subscribes_to: news, projection: { poison: 3 } }
 expect:
   - { invariants: all }
-  - { invariants: all-shown, is: violated }
+  - { invariants: all-projected, is: violated }

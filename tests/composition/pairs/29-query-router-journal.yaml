@@ -10,4 +10,4 @@ system:
 expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 1s..12s, at_least: 99% }
-  - { metric: changes_shown, of: page, at_least: 250 }
+  - { metric: changes_applied, of: page, at_least: 250 }

@@ -15,5 +15,5 @@ expect:
   - { metric: success_rate, of: user, during: 1s..12s, at_least: 99% }
   - { metric: changes_relayed, of: relay-a, at_least: 100 }
   - { metric: changes_relayed, of: relay-b, at_least: 100 }
-  - { metric: changes_shown, of: page-a, at_least: 100 }
-  - { metric: changes_shown, of: page-b, at_least: 100 }
+  - { metric: changes_applied, of: page-a, at_least: 100 }
+  - { metric: changes_applied, of: page-b, at_least: 100 }

@@ -14,4 +14,4 @@ expect:
   - { metric: success_rate, of: user, during: 1s..12s, at_least: 99% }
   - { metric: changes_relayed, of: relay, at_least: 100 }
   - { metric: handled, of: worker, at_least: 250 }
-  - { metric: changes_shown, of: page, at_least: 250 }
+  - { metric: changes_applied, of: page, at_least: 250 }

@@ -7,4 +7,4 @@ system:
   page: { kind: read-model, subscribes_to: news, workers: 8, service_time: 1ms, projection: { repeated: ignored } }
 expect:
   - { invariants: all }
-  - { metric: changes_shown, of: page, at_least: 250 }
+  - { metric: changes_applied, of: page, at_least: 250 }

@@ -9,4 +9,4 @@ faults:
   - { at: 2100ms, restart: store, disk: lose }
 expect:
   - { invariants: all }
-  - { invariants: nothing-lost, is: violated }
+  - { invariants: no-lost-writes, is: violated }

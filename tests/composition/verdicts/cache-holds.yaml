@@ -7,5 +7,5 @@ system:
   store: { kind: service, data: key-value, workers: 8 }
 expect:
   - { invariants: all }
-  - { invariants: nothing-lost }
+  - { invariants: no-lost-writes }
   - { metric: stale_reads, of: user, at_least: 10% }

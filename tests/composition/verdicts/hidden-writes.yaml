@@ -8,4 +8,4 @@ system:
   store: { kind: service, data: key-value, workers: 8 }
 expect:
   - { invariants: all }
-  - { invariants: nothing-lost }
+  - { invariants: no-lost-writes }

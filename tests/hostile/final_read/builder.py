@@ -110,7 +110,7 @@ class Builder:
         if members < shards:
             self.offer(0.9, {"add-shard": last})
         else:
-            self.offer(0.5, {self.pick("remove-shard", *["give-up-shard"] * (self.workload != "overwrites")): last})
+            self.offer(0.5, {self.pick("remove-shard", *["abandon-shard"] * (self.workload != "overwrites")): last})
         router = self.add("router", "shard-router", directory="directory", refresh="1s")
         self.call(router, store, {"timeout": "100ms", "retry": {"max_attempts": 4, "backoff": "10ms..50ms"}})
         return router, store

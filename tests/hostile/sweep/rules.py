@@ -14,10 +14,10 @@ BROKERS = "broker topic mqtt-broker"
 RAFT_SAFETY = "election-safety one-vote-per-term log-matching leader-completeness state-machine-safety exactly-once"
 RAFT_LIVENESS = "election-liveness commit-liveness"
 SESSION = "read-your-writes monotonic-reads"
-HISTORY = f"linearizability nothing-lost {SESSION}"
+HISTORY = f"linearizability no-lost-writes {SESSION}"
 QUORUM = "quorum-reads monotonic-quorum-reads"
-ARRIVAL = "all-shown all-handled all-relayed end-to-end"
-EVENTS = f"{ARRIVAL} view-is-fold entity-order"
+ARRIVAL = "all-projected all-handled all-relayed end-to-end"
+EVENTS = f"{ARRIVAL} view-matches-source entity-order"
 MIGRATED = f"{HISTORY} both-sides-agree"
 DELIVERY = "at-least-once-delivery at-most-once-delivery exactly-once-delivery"
 
@@ -88,12 +88,12 @@ RULES = [
     Rule("`disk: lose` on a shard directory", "one-owner", lambda f: f.loses_disk("shard-directory")),
     Rule("`disk: lose` on a broker", f"{DELIVERY} {EVENTS}", lambda f: f.loses_disk(BROKERS)),
     Rule("`disk: lose` on a controller, which then forgets the replicas that are in sync",
-         f"committed-is-kept {DELIVERY} {EVENTS}", lambda f: f.loses_disk("controller")),
-    Rule("`disk: lose` on a read model whose topic has dropped the acknowledged messages", "all-shown",
+         f"committed-is-durable {DELIVERY} {EVENTS}", lambda f: f.loses_disk("controller")),
+    Rule("`disk: lose` on a read model whose topic has dropped the acknowledged messages", "all-projected",
          lambda f: f.loses_disk("read-model") and f.reads_broker("read-model") and f.has("topic mqtt-broker")),
-    Rule("`disk: lose` on a facade or a migration", "users-stay retired-is-silent",
+    Rule("`disk: lose` on a facade or a migration", "sticky-canary retired-is-silent",
          lambda f: f.loses_disk("facade migration")),
-    Rule("`disk: lose` erases both a route and the store's fence", "one-record",
+    Rule("`disk: lose` erases both a route and the store's fence", "single-system-of-record",
          lambda f: f.loses_disk("facade migration") and f.loses_disk(STORES)),
 
     Rule("Bully and ring elections have no quorum", "single-leader", lambda f: f.hit("bully ring")),
@@ -107,7 +107,7 @@ RULES = [
     Rule("A static `fallback` replaces a read", SESSION,
          lambda f: any(fallback is not None and fallback.get("answer") != "cached"
                        for fallback in f.values("*", "calls.*.fallback"))),
-    Rule("`effects: true` gives reads a side effect", "copy-without-effect queries-change-nothing",
+    Rule("`effects: true` gives reads a side effect", "shadow-without-side-effects queries-change-nothing",
          lambda f: f.has("*", "effects", True)),
     Rule("`error_rate: 100%`", f"{ARRIVAL} both-sides-agree recovery", lambda f: f.has("*", "error_rate", "100%")),
     Rule("A `versioned-row` is one row in each node's memory", SESSION, lambda f: f.has("versioned-row")),
@@ -115,8 +115,8 @@ RULES = [
          lambda f: any(data not in (None, "none") and (count or 1) > 1
                        for data, count in zip(f.values("service", "data"), f.values("service", "count")))),
 
-    Rule("`give-up-shard` drops a shard's data", f"{MIGRATED} {EVENTS} one-owner once-over-moves",
-         lambda f: f.commands("give-up-shard")),
+    Rule("`abandon-shard` drops a shard's data", f"{MIGRATED} {EVENTS} one-owner no-duplicate-writes",
+         lambda f: f.commands("abandon-shard")),
     Rule("`hand_over: redis` replicates asynchronously", SESSION,
          lambda f: f.has("shard", "hand_over", "redis") and (f.hit("shard") or f.commands("cluster-failover"))),
     Rule("`commitlog_sync: periodic`, then a crash", f"{QUORUM} {SESSION}",
@@ -137,14 +137,14 @@ RULES = [
     Rule("`publishes_to` on a service, or `feed.outbox: false`, is a dual write", EVENTS,
          lambda f: f.has("service", "publishes_to") or (f.has("service", "feed.outbox", False) and f.hit("service"))),
     Rule("`projection.poison_key`", ARRIVAL, lambda f: f.has("read-model", "projection.poison_key")),
-    Rule("A read model on a broker without `repeated: ignored`", "view-is-fold entity-order",
+    Rule("A read model on a broker without `repeated: ignored`", "view-matches-source entity-order",
          lambda f: f.reads_broker("read-model") and f.has("read-model", "projection.repeated", None, "taken")),
-    Rule("A crash between the two writes of `checkpoint: before-view`", f"{ARRIVAL} view-is-fold",
+    Rule("A crash between the two writes of `checkpoint: before-view`", f"{ARRIVAL} view-matches-source",
          lambda f: f.has("read-model", "projection.checkpoint", "before-view") and f.hit("read-model", ENDS)),
-    Rule("A crash between the two writes of `checkpoint: after-view`", "view-is-fold end-to-end",
+    Rule("A crash between the two writes of `checkpoint: after-view`", "view-matches-source end-to-end",
          lambda f: f.has("read-model", "projection.checkpoint", "after-view") and f.hit("read-model", ENDS)
          and f.has("read-model", "projection.repeated", None, "taken")),
-    Rule("`confirms: published`", "confirmed-is-kept", lambda f: f.has("relay", "confirms", "published")),
+    Rule("`confirms: published`", "confirmed-is-checkpointed", lambda f: f.has("relay", "confirms", "published")),
     Rule("`on_missing_offset: latest` when a relay restarts before its first saved offset", EVENTS,
          lambda f: f.has("relay", "on_missing_offset", "latest") and f.hit("relay", ENDS)),
     Rule("`on_stale: any`", SESSION, lambda f: f.has("query-router", "on_stale", "any")),
@@ -156,9 +156,9 @@ RULES = [
     Rule("`idempotent: false` applies every attempt of a call",
          f"exactly-once commands-once linearizability {SESSION}", lambda f: f.has("*", "calls.*.idempotent", False)),
     Rule("`event_ids: fresh`", "commands-once", lambda f: f.has("command-handler", "event_ids", "fresh")),
-    Rule("`expects: nothing`", "sound-entities", lambda f: f.has("command-handler", "expects", "nothing")),
-    Rule("`history: since-snapshot`, `bury-stream` and `truncate-stream` delete events", EVENTS,
-         lambda f: f.has("event-store", "history", "since-snapshot") or f.commands("bury-stream truncate-stream")),
+    Rule("`expects: nothing`", "valid-aggregates", lambda f: f.has("command-handler", "expects", "nothing")),
+    Rule("`history: since-snapshot`, `delete-stream` and `truncate-stream` delete events", EVENTS,
+         lambda f: f.has("event-store", "history", "since-snapshot") or f.commands("delete-stream truncate-stream")),
     Rule("`idempotent` deduplicates only in one running handler", "effects-once",
          lambda f: f.hit("event-handler", ENDS) or f.has_several("event-handler")
          or f.has("event-handler", "idempotent", False)),
@@ -182,15 +182,15 @@ RULES = [
     Rule("`adaptive_throttle` on a broker blocks the writes that a service publishes", "both-sides-agree",
          lambda f: f.has("broker", "calls.*.adaptive_throttle") and f.has("service", "publishes_to")),
     Rule("An MQTT broker restarts from its last save, if any", EVENTS, lambda f: f.hit("mqtt-broker", ENDS)),
-    Rule("`client_id: shared` gives two processes one session", "sessions-kept",
+    Rule("`client_id: shared` gives two processes one session", "session-delivery",
          lambda f: f.has("mqtt-client", "client_id", "shared") and f.has_several("mqtt-client")),
 
     Rule("A facade without `captures`", SESSION, lambda f: f.has("facade", "captures", None)),
-    Rule("`dual_writes`", f"{MIGRATED} one-record exactly-once commands-once",
+    Rule("`dual_writes`", f"{MIGRATED} single-system-of-record exactly-once commands-once",
          lambda f: f.has("facade", "dual_writes", "waited-for", "in-background")),
     Rule("With `feed.outbox: false`, a crash hides writes from a change capture", MIGRATED,
          lambda f: f.has("service", "feed.outbox", False) and f.hit("service", ENDS) and f.has("change-capture")),
-    Rule("`fencing: false`", f"{MIGRATED} one-record", lambda f: f.has("facade", "fencing", False)),
+    Rule("`fencing: false`", f"{MIGRATED} single-system-of-record", lambda f: f.has("facade", "fencing", False)),
     Rule("`translation.wrong` and `wrong_above`", MIGRATED,
          lambda f: f.has("facade", "translation.wrong") or f.has("facade", "translation.wrong_above")),
     Rule("A rollback with `reverse: false` or `force_rollback`", MIGRATED,

@@ -86,7 +86,7 @@ class Sweep(unittest.TestCase):
         scenario = {"system": {"bank": {"kind": "command-handler", "event_ids": "fresh"}}, "faults": [],
                     "nemesis": {"of": ["bank"], "kinds": ["crash"]}}
         self.assertIsNotNone(rules.explanation(scenario, "commands-once"))
-        self.assertIsNone(rules.explanation(scenario, "sound-entities"))
+        self.assertIsNone(rules.explanation(scenario, "valid-aggregates"))
         scenario["system"]["bank"]["event_ids"] = "command"
         self.assertIsNone(rules.explanation(scenario, "commands-once"))
 

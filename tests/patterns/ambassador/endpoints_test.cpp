@@ -72,11 +72,11 @@ TEST_CASE("an endpoint gets its share of the calls by the weight that an operato
     return count;
   };
   CHECK(calls_to_b() == 20);
-  proxy.node.order(kWeighEndpoint, kB, 4);
+  proxy.node.order(kSetEndpointWeight, kB, 4);
   CHECK(calls_to_b() == 40);
-  REQUIRE(proxy.latest(kEndpointWeighed) != nullptr);
+  REQUIRE(proxy.latest(kEndpointWeightSet) != nullptr);
   proxy.node.order(kRemoveEndpoint, kB);
-  proxy.node.order(kWeighEndpoint, kB, 1);
+  proxy.node.order(kSetEndpointWeight, kB, 1);
   CHECK(calls_to_b() == 0);
   proxy.node.order(kAddEndpoint, kB);
   CHECK(calls_to_b() == 20);

@@ -103,10 +103,11 @@ TEST_CASE(
 TEST_CASE("a view that loses a change or shows one twice is caught") {
   using Checkpoint = Projector::Checkpoint;
   CHECK(broken<GoesOnBehindHoles>("page", crashes("another")) ==
-        Names{"nothing-lost", "view-is-fold", "all-shown", "copies-agree"});
+        Names{"no-lost-writes", "view-matches-source", "all-projected", "copies-agree"});
   CHECK(broken<WritesItsPositionApart<Checkpoint::before_view>>("page", crashes("another")) ==
-        Names{"nothing-lost", "view-is-fold", "all-shown"});
-  CHECK(broken<WritesItsPositionApart<Checkpoint::after_view>>("page", crashes("another")) == Names{"view-is-fold"});
+        Names{"no-lost-writes", "view-matches-source", "all-projected"});
+  CHECK(broken<WritesItsPositionApart<Checkpoint::after_view>>("page", crashes("another")) ==
+        Names{"view-matches-source"});
 }
 
 TEST_CASE("a view that takes changes in the wrong order, misses the latest, or is served too soon is caught",
@@ -115,8 +116,8 @@ TEST_CASE("a view that takes changes in the wrong order, misses the latest, or i
     return std::find(names.begin(), names.end(), name) != names.end();
   };
   CHECK(has(broken<ReadsBackwards>("page", crashes("another")), "entity-order"));
-  CHECK(broken<FallsAsleep>("page", crashes("another")) == Names{"all-shown"});
-  CHECK(has(broken<ServesAnUnfinishedView>("page", crashes("another")), "rebuilt-is-live"));
+  CHECK(broken<FallsAsleep>("page", crashes("another")) == Names{"all-projected"});
+  CHECK(has(broken<ServesAnUnfinishedView>("page", crashes("another")), "rebuild-caught-up"));
   CHECK(has(broken<CountsVisitors>("stock", crashes("another")), "queries-change-nothing"));
 }
 
@@ -207,30 +208,31 @@ std::string relayed_store(const std::string& store, const std::string& broker) {
 TEST_CASE("a relay that drops a change is caught, also while the faults go on") {
   for (const std::string reads : {"outbox", "capture"})
     CHECK(broken<DropsAChange>("relay", relays("reads: " + reads)) ==
-          Names{"all-relayed", "view-is-fold", "all-shown", "nothing-lost"});
+          Names{"all-relayed", "view-matches-source", "all-projected", "no-lost-writes"});
   CHECK(broken<DropsAChange>("relay", relayed_store("raft, count: 3", "topic")).size() == 4);
 }
 
 TEST_CASE("a relay that duplicates changes is caught by a view that applies them") {
-  CHECK(broken<PublishesTwice>("relay", relayed_store("service, data: key-value", "broker")) == Names{"view-is-fold"});
+  CHECK(broken<PublishesTwice>("relay", relayed_store("service, data: key-value", "broker")) ==
+        Names{"view-matches-source"});
   CHECK(broken<PublishesTwice>("relay", relays("reads: capture")).empty());
 }
 
 TEST_CASE("a relay that confirms more than it has saved is caught") {
   const std::string text = relays("reads: capture, save_every: 1h, confirm_every: 100ms");
   CHECK(broken<Relay>("relay", text).empty());
-  CHECK(broken<ConfirmsWhatIsNotSaved>("relay", text) == Names{"confirmed-is-kept"});
+  CHECK(broken<ConfirmsWhatIsNotSaved>("relay", text) == Names{"confirmed-is-checkpointed"});
 }
 
 TEST_CASE("a view that stops reading its topic is caught, whatever feeds the topic") {
   for (const std::string broker : {"broker, partitions: 3", "topic", "mqtt-broker"})
-    CHECK(broken<StopsListening>("page", relayed_store("raft, count: 3", broker)) == Names{"all-shown"});
+    CHECK(broken<StopsListening>("page", relayed_store("raft, count: 3", broker)) == Names{"all-projected"});
   const std::string published =
       quiet_system(R"(  shop: { kind: publisher, publishes_to: news, arrivals: constant rate=30/s }
   news: { kind: broker }
   page: { kind: read-model, subscribes_to: news }
 )");
-  CHECK(broken<StopsListening>("page", published) == Names{"all-shown"});
+  CHECK(broken<StopsListening>("page", published) == Names{"all-projected"});
 }
 
 TEST_CASE("a copy that answers readers with less than they have seen is caught") {

@@ -97,7 +97,7 @@ TEST_CASE("a command has an unknown outcome if its append timed out and the stre
   bank.handler.fire(kDecided);
   bank.store.receive(kBank, bank.handler.sent<AppendEvents>().at(0).second);
   bank.store.complete_sync();
-  bank.store.order(kBuryStream, kNoNode, StreamOrder{7, 0}.number());
+  bank.store.order(kDeleteStream, kNoNode, StreamOrder{7, 0}.number());
   bank.handler.fire(calls::kTimeout);
   bank.exchange();
   bank.exchange();
@@ -165,8 +165,8 @@ TEST_CASE("an operator truncates a stream, or closes it for good, and a crash ch
   CHECK(bank.store.recorded(kTruncated));
   CHECK(refusal(4) == AnswerStatus::failed);
   CHECK(bank.handler.recorded(kRebuildFailed));
-  bank.store.order(kBuryStream, kNoNode, StreamOrder{7}.number());
-  CHECK(bank.store.recorded(kBuried));
+  bank.store.order(kDeleteStream, kNoNode, StreamOrder{7}.number());
+  CHECK(bank.store.recorded(kStreamDeleted));
   CHECK(refusal(5) == AnswerStatus::conflict);
   bank.store.crash();
   bank.store.restart();

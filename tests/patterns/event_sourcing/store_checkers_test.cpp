@@ -74,7 +74,7 @@ TEST_CASE("a store that gives a version twice, or leaves one out, is caught") {
 
 TEST_CASE("a store that finds another past on its disk is caught") {
   const auto recover = [](Told& told) { told.store.record(store::kLogRecovered, kNoNode, 2, told.past.value(), 0); };
-  CHECK(violations<UnchangedPast>(
+  CHECK(violations<ImmutableLog>(
             [&](Told& told) {
               pay_in_and_out(told);
               recover(told);
@@ -97,8 +97,8 @@ TEST_CASE("a snapshot that is not what the events make is caught") {
 }
 
 TEST_CASE("who writes without looking overdraws an account, and is caught") {
-  CHECK(violations<SoundEntities>(pay_in_and_out, [](Told& told) { told.stored(accounts::kWithdrawn, 7, 3, 1, 3); }) ==
-        1);
+  CHECK(violations<ValidAggregates>(pay_in_and_out,
+                                    [](Told& told) { told.stored(accounts::kWithdrawn, 7, 3, 1, 3); }) == 1);
 }
 
 TEST_CASE("a transfer that arrives twice is caught") {

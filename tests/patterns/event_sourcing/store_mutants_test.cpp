@@ -182,12 +182,12 @@ TEST_CASE("a bank on an event store keeps every rule, whoever crashes") {
 
 TEST_CASE("an event store that changes what was stored is caught") {
   CHECK(has(broken<RepeatsItsLatestEvents>("ledger", kBankThatCrashes), "dense-versions"));
-  CHECK(has(broken<RewritesItsPast>("ledger", kBankThatCrashes), "unchanged-past"));
+  CHECK(has(broken<RewritesItsPast>("ledger", kBankThatCrashes), "immutable-log"));
   CHECK(has(broken<ForgetsItsLatestEvents>("ledger", kBankThatCrashes), "commands-once"));
 }
 
 TEST_CASE("an event store that ignores versions, or keeps snapshots under a wrong one, is caught") {
-  CHECK(has(broken<IgnoresVersions>("ledger", kBankThatCrashes), "sound-entities"));
+  CHECK(has(broken<IgnoresVersions>("ledger", kBankThatCrashes), "valid-aggregates"));
   CHECK(has(broken<CountsSnapshotsFromZero>("ledger", kBankThatCrashes), "faithful-snapshots"));
 }
 

@@ -59,7 +59,7 @@ faults:
 
 // Subscribers of whom one dies with messages, and work that now and then outlasts the deadline.
 constexpr std::string_view kHandedOutTopic = R"(orrery: 1
-title: Something for the checker of hand-outs
+title: Something for the checker of delivery-limits
 run_for: 10s
 system:
   shop: { kind: publisher, publishes_to: orders, arrivals: poisson rate=60/s }
@@ -311,7 +311,7 @@ TEST_CASE("what is put aside or was deleted breaks no promise of a consumer, whe
   for (const std::string from : {"earliest", "latest"}) {
     const std::string text = with(kShortMemory, "FROM", from);
     // The messages that retention deletes are lost, but not through the consumer.
-    CHECK(broken<Consumer>("biller", text, true) == std::vector<std::string>{"nothing-lost"});
+    CHECK(broken<Consumer>("biller", text, true) == std::vector<std::string>{"no-lost-writes"});
     CHECK(is_caught<CommitsTheOtherWay>("at-least-once-delivery", "biller", text));
   }
 }
@@ -323,13 +323,14 @@ TEST_CASE("a broker that shows messages of open transactions is caught") {
 TEST_CASE("sessions of MQTT keep their promises over lost connections, and those that do not are caught") {
   const std::string once = with(kSessions, "QOS", "1"), exactly = with(kSessions, "QOS", "2");
   // The session's queue overflows, so messages are lost with the right nodes too.
-  CHECK(broken<MqttClient>("dashboard", once, true) == std::vector<std::string>{"nothing-lost"});
-  CHECK(broken<MqttClient>("dashboard", exactly, true) == std::vector<std::string>{"nothing-lost"});
-  CHECK(broken<ForgetsPacketIds>("dashboard", exactly) == std::vector<std::string>{"sessions-kept", "nothing-lost"});
+  CHECK(broken<MqttClient>("dashboard", once, true) == std::vector<std::string>{"no-lost-writes"});
+  CHECK(broken<MqttClient>("dashboard", exactly, true) == std::vector<std::string>{"no-lost-writes"});
+  CHECK(broken<ForgetsPacketIds>("dashboard", exactly) ==
+        std::vector<std::string>{"session-delivery", "no-lost-writes"});
   // What is never acknowledged fills the window: nothing comes any more, which takes a while to tell from a slow way.
   for (const std::string& text : {once, exactly})
     CHECK(broken<NeverSendsAgain>("mosquitto", with(text, "every: 4s", "at: 3s")) ==
-          std::vector<std::string>{"sessions-kept", "nothing-lost"});
+          std::vector<std::string>{"session-delivery", "no-lost-writes"});
 }
 
 TEST_CASE("a topic that is asked to keep the order within a key does, and one that does not is caught") {
@@ -339,9 +340,9 @@ TEST_CASE("a topic that is asked to keep the order within a key does, and one th
 
 TEST_CASE("a topic that hands out too many messages, or one that was acknowledged, is caught") {
   CHECK(broken_by<HandoutTopic>("orders").empty());
-  CHECK(broken_by<KnowsNoLimit>("orders") == std::vector<std::string>{"hand-outs"});
-  CHECK(broken_by<ForgetsAcknowledgements>("orders") == std::vector<std::string>{"hand-outs"});
-  CHECK(broken_by<PassesSomeBy>("orders") == std::vector<std::string>{"none-left-out", "nothing-lost"});
+  CHECK(broken_by<KnowsNoLimit>("orders") == std::vector<std::string>{"delivery-limits"});
+  CHECK(broken_by<ForgetsAcknowledgements>("orders") == std::vector<std::string>{"delivery-limits"});
+  CHECK(broken_by<PassesSomeBy>("orders") == std::vector<std::string>{"no-skipped-messages", "no-lost-writes"});
 }
 
 TEST_CASE("the right broker and consumer pass the checkers that the mutants fail, whichever way they commit") {
@@ -350,16 +351,16 @@ TEST_CASE("the right broker and consumer pass the checkers that the mutants fail
 }
 
 TEST_CASE("a leader that commits what its followers lack is caught when another leads") {
-  CHECK(holds(broken_by<CommitsAlone>("broker"), "committed-is-kept"));
+  CHECK(holds(broken_by<CommitsAlone>("broker"), "committed-is-durable"));
 }
 
 TEST_CASE("a leader that takes a timeout for a refusal is caught, also if it commits only after it was deposed") {
   std::ostringstream text;
   text << std::ifstream(ORRERY_SOURCE_DIR "/tests/patterns/publish_subscribe/cases/late-in-sync-reply.yaml").rdbuf();
   CHECK(broken<Broker>("broker", text.str()).empty());
-  CHECK(holds(broken<ForgetsProposedFollowers>("broker", text.str()), "committed-is-kept"));
+  CHECK(holds(broken<ForgetsProposedFollowers>("broker", text.str()), "committed-is-durable"));
   const std::string late = with(text.str(), "id: late-answers,", "during: 18s..40s, pause: shop }\n  - {");
-  CHECK(holds(broken<ForgetsProposedFollowers>("broker", late), "committed-is-kept"));
+  CHECK(holds(broken<ForgetsProposedFollowers>("broker", late), "committed-is-durable"));
 }
 
 TEST_CASE("a coordinator that takes positions of former owners, or names several owners, is caught") {

@@ -161,7 +161,7 @@ TEST_CASE("a subscriber that closes its stream returns its messages at once") {
   rig.publish();
   rig.subscription.is_closed = true;
   rig.reconnect();
-  CHECK(rig.count(pubsub::kTakenBack) == 1);
+  CHECK(rig.count(pubsub::kMessageRequeued) == 1);
 }
 
 TEST_CASE("an acknowledgement of a message that waits for redelivery counts only if late ones are accepted") {

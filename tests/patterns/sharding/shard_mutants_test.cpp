@@ -132,15 +132,15 @@ TEST_CASE("checkers catch a shard that serves what it has handed over, never pau
   };
   const auto serving = broken<ServesAll>("shard", under_load());
   CHECK(catches(serving, "one-owner"));
-  CHECK(catches(serving, "nothing-lost"));
+  CHECK(catches(serving, "no-lost-writes"));
   // The directory's word takes its time, and answers come too late for those who wait for them.
   const std::string slow_news = under_load("  - { during: 0s..4s, delay: directory -> shard, by: 20ms }\n");
   CHECK(broken<Shard>("shard", slow_news).empty());
-  CHECK(catches(broken<NeverPauses>("shard", slow_news), "nothing-lost"));
+  CHECK(catches(broken<NeverPauses>("shard", slow_news), "no-lost-writes"));
   const std::string late_answers =
       under_load("  - { during: 1s..2s, delay: shard -> router, by: uniform 80ms..150ms }\n");
   CHECK(broken<Shard>("shard", late_answers).empty());
-  CHECK(catches(broken<ForgetsEffects>("shard", late_answers), "once-over-moves"));
+  CHECK(catches(broken<ForgetsEffects>("shard", late_answers), "no-duplicate-writes"));
 }
 
 TEST_CASE("replica sets move their data under load, whoever fails, and lose nothing (swept)", "[slow]") {
@@ -179,8 +179,8 @@ TEST_CASE("checkers catch a second owner, a lost write and one that is done twic
   const NodeId user{0}, one{1}, two{2}, directory{3};
   FakeRun run({"user", "shard-1", "shard-2", "directory"});
   OneOwner owner({one, two}, {directory});
-  NothingLost lost({user});
-  OnceOverMoves once({one, two});
+  NoLostWrites lost({user});
+  NoDuplicateWrites once({one, two});
   for (Checker* checker : std::initializer_list<Checker*>{&owner, &lost, &once}) run.add_sink(*checker);
   FakeContext client(run, user), first(run, one), second(run, two), placing(run, directory);
   placing.record(kPlaced, one, 0, 10, 1);

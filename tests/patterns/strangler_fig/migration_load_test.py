@@ -18,7 +18,7 @@ DATABASE = {"kind": "database", "count": 3}
 def sharded(name: str, **shard: Any) -> System:
     return {name: {"kind": "shard-router", "directory": "map", "calls": {"db": CALL}},
             "db": {"directory": "map", **shard},
-            "map": {"kind": "shard-directory", "shards": "db", "pieces": 12, "items": 0}}
+            "map": {"kind": "shard-directory", "shards": "db", "chunks": 12, "items": 0}}
 
 
 def behind(**front: Any) -> System:
@@ -169,7 +169,7 @@ class MigrationLoad(ProgramTest):
             self.simulate(system, 30, *orders, {"during": "9s..16s", "partition": f"capture <-> {shard}"})
             self.assertGreater(self.time_of("Drain"), 16)
             self.assertGreater(self.time_of("route_switched"), 16)
-            for command in ("remove-shard", "give-up-shard"):
+            for command in ("remove-shard", "abandon-shard"):
                 crash = {"at": "9s" if command == "remove-shard" else "2s", "crash": shard}
                 self.simulate(system, 22, *orders, {"at": "3s", command: "db-1"}, crash, codes=(0, 1))
                 self.assertTrue(12 < self.time_of("route_switched") < 16, (shard, command))

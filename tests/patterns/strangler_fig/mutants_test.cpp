@@ -217,12 +217,12 @@ TEST_CASE("forty seeds of random faults while users move lose nothing (swept)") 
 
 TEST_CASE("each checker of a migration catches its mutant", "[slow]") {
   CHECK(broken<AnswersTwice>() == Names{"one-answer"});
-  CHECK(broken<WaitsForCopies>() == Names{"copy-delays-nobody"});
-  CHECK(has(broken<CopiesWrites>(), "copy-without-effect"));
-  CHECK(has(broken<SplitsRequests>(), "users-stay"));
+  CHECK(broken<WaitsForCopies>() == Names{"shadow-adds-no-latency"});
+  CHECK(has(broken<CopiesWrites>(), "shadow-without-side-effects"));
+  CHECK(has(broken<SplitsRequests>(), "sticky-canary"));
   CHECK(has(broken<SendsTooMany>(), "shares-hold"));
   CHECK(has(broken<AsksTheRetired>(), "retired-is-silent"));
-  CHECK(has(broken<LetsMoversThrough>(far_apart()), "one-record"));
+  CHECK(has(broken<LetsMoversThrough>(far_apart()), "single-system-of-record"));
   CHECK(has(broken<CopiesTooLate>(kScenario, "capture"), "both-sides-agree"));
   CHECK(broken<ChangeCapture>(with_way_back(), "capture") == Names{});
   CHECK(has(broken<CopiesTooLate>(with_way_back(), "capture"), "linearizability"));
@@ -230,7 +230,7 @@ TEST_CASE("each checker of a migration catches its mutant", "[slow]") {
 
 TEST_CASE("the checkers of a migration see the writes of shards") {
   CHECK(broken<Facade>(kIntoShards) == Names{});
-  CHECK(has(broken<LetsMoversThrough>(kIntoShards), "one-record"));
+  CHECK(has(broken<LetsMoversThrough>(kIntoShards), "single-system-of-record"));
   CHECK(has(broken<CopiesTooLate>(kIntoShards, "capture"), "both-sides-agree"));
 }
 

@@ -1,2 +1,2 @@
-orrery: 2
+orrery: 3
 something: new

@@ -48,11 +48,11 @@ const Parameters HandoutTopic::parameters{
 };
 const std::vector<Field> HandoutTopic::fields{kBacklog};
 const std::vector<DomainEvent> HandoutTopic::events{kMessageStored,
-                                                    kLinedUp,
-                                                    kHandedOut,
+                                                    kMessageQueued,
+                                                    kMessageDelivered,
                                                     kAcknowledged,
                                                     kAcknowledgementKept,
-                                                    kTakenBack,
+                                                    kMessageRequeued,
                                                     kDeadLettered,
                                                     kExpired,
                                                     kSought,
@@ -308,7 +308,7 @@ void HandoutTopic::offer(Context& ctx, NodeId group, Subscription& subscription,
     if (acknowledged.contains(offset) || passes_by(offset) || filters_out(ctx, group, subscription, offset)) continue;
     const StoredEvent& message = message_at(offset).event;
     if (subscription.settings.rules.keeps_order)
-      ctx.record(kLinedUp, group, message.origin.operation, message.key, offset);
+      ctx.record(kMessageQueued, group, message.origin.operation, message.key, offset);
     subscription.delivery.offer(offset, ordering_key(message));
   }
 }
@@ -498,7 +498,7 @@ void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery
     ctx.record(event, subscriber, origin.operation, b, handout.position);
   };
   if (fate == Delivery::Fate::done) return record(kAcknowledged, handout.attempt);
-  if (handout.attempt > 0) record(kTakenBack, static_cast<std::int64_t>(reason));
+  if (handout.attempt > 0) record(kMessageRequeued, static_cast<std::int64_t>(reason));
   if (fate == Delivery::Fate::parked) record(kDeadLettered, handout.attempt);
 }
 
@@ -515,7 +515,7 @@ void HandoutTopic::hand_out(Context& ctx, Subscription& subscription) {
       continue;
     }
     const NodeId subscriber{static_cast<std::uint32_t>(handout->consumer)};
-    ctx.record(kHandedOut, subscriber, message.origin.operation, handout->attempt, handout->position);
+    ctx.record(kMessageDelivered, subscriber, message.origin.operation, handout->attempt, handout->position);
     if (!has_endpoint) {
       const Delivery::Fate fate = subscription.delivery.refuse(handout->receipt, Delivery::Refusal::retry, ctx.clock());
       return settle(ctx, subscription, *handout, fate, TakeBack::no_endpoint);

@@ -115,8 +115,8 @@ const Parameters Consumer::parameters{
 const std::vector<Field> Consumer::fields{
     kMembership, kLag, kGeneration, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed};
 const std::vector<DomainEvent> Consumer::events = calls::events_with(
-    {kPartitionTaken, kPartitionGivenUp, kMessageBegun, kMessageDone, kResultPublished, kStayedTooLong,
-     kPositionDeleted, kWorkFailed, kDeadLettered, kConsumerBlocked, service::kEffectApplied, calls::kPartAnswered,
+    {kPartitionTaken, kPartitionGivenUp, kMessageBegun, kMessageDone, kResultPublished, kPollIntervalExceeded,
+     kOffsetOutOfRange, kWorkFailed, kDeadLettered, kConsumerBlocked, service::kEffectApplied, calls::kPartAnswered,
      client::kRetried, client::kGaveUp, kMessageConfirmed, kOffsetReset});
 const std::vector<std::string_view> Consumer::orders = calls::orders_with({});
 
@@ -263,7 +263,7 @@ void Consumer::on_fetched(Context& ctx, const FetchedMessages& fetched) {
   if (fetched.status == BrokerStatus::offset_out_of_range && owned.fetched < fetched.begin) {
     if (values_.word("start_from") == "latest") next = fetched.end;
     if (owned.expired == 0 || next > owned.expired)
-      ctx.record(kPositionDeleted, kNoNode, fetched.partition, next - std::max(owned.fetched, owned.expired), next);
+      ctx.record(kOffsetOutOfRange, kNoNode, fetched.partition, next - std::max(owned.fetched, owned.expired), next);
   }
   // A partition that was added later has no messages from before the group subscribed.
   if (owned.position == FetchMessages::kLatest && is_initial(fetched.partition))

@@ -52,7 +52,7 @@ void Consumer::on_group_timer(Context& ctx) {
   if (membership_ == Membership::outside) return poll(ctx);
   if (commit_every_ > Duration()) poll(ctx);
   if (membership_ == Membership::member && is_busy() && polled_ + poll_interval_max_ <= now) {
-    ctx.record(kStayedTooLong, kNoNode, static_cast<std::int64_t>(batch_.size()));
+    ctx.record(kPollIntervalExceeded, kNoNode, static_cast<std::int64_t>(batch_.size()));
     // A static member only falls silent. If it returns within its session, it gets its partitions back (KIP-345).
     if (values_.boolean("static_members"))
       generation_ = 0;

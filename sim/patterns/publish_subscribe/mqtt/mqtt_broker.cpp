@@ -58,7 +58,7 @@ const Parameters MqttBroker::parameters{
      "Time to sync a save to disk, excluding the transfer of its bytes; requires `persistence`"},
 };
 const std::vector<DomainEvent> MqttBroker::events{
-    kMessageStored,   kQueued,        kNotQueued,       kSentOn,
+    kMessageStored,   kQueued,        kNotQueued,       kMessageForwarded,
     kClientConnected, kTakenOver,     kConnectionLost,  service::kErrorAnswered,
     kMessageReceived, kSessionsSaved, kSessionsRestored};
 
@@ -263,7 +263,7 @@ void MqttBroker::send(Context& ctx, const MqttPackets& packets) {
       continue;
     }
     if (const OperationNumber operation = packet.publication->message.origin.operation; operation != 0)
-      ctx.record(kSentOn, node, operation, packet.qos, packet.is_duplicate ? 1 : 0);
+      ctx.record(kMessageForwarded, node, operation, packet.qos, packet.is_duplicate ? 1 : 0);
     ctx.send(node,
              MqttPublish{number, packet.id, packet.qos, packet.is_duplicate, packet.is_retained, packet.publication});
   }

@@ -30,8 +30,8 @@ inline constexpr DomainEvent kQueued{"session_queued", Tone::plain, Weight::deta
 inline constexpr DomainEvent kNotQueued{"session_full", Tone::failing, Weight::detail,
                                         "drops message {op}: the queue for {peer} is full"};
 // A PUBLISH sets out for a subscriber. peer: its node, a: the client's operation, b: the QoS, c: 1 with the DUP flag.
-inline constexpr DomainEvent kSentOn{"sent_on", Tone::plain, Weight::detail,
-                                     "{c|sends|resends} message {op} to {peer} at QoS {b}"};
+inline constexpr DomainEvent kMessageForwarded{"message_forwarded", Tone::plain, Weight::detail,
+                                               "{c|sends|resends} message {op} to {peer} at QoS {b}"};
 // peer: the node whose connection ends, b: the client's name.
 inline constexpr DomainEvent kTakenOver{"taken_over", Tone::failing, Weight::story,
                                         "disconnects {peer}: another connection uses the same client ID"};

@@ -17,7 +17,7 @@ namespace {
 std::vector<std::unique_ptr<Checker>> mqtt_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
   if (group.values->word("filter") != "none" && group.values->integer("qos") > 0)
-    checkers.push_back(std::make_unique<SessionsKept>(group.nodes));
+    checkers.push_back(std::make_unique<SessionDelivery>(group.nodes));
   return checkers;
 }
 

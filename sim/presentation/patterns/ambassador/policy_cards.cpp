@@ -46,9 +46,9 @@ constexpr RateSign kRateSigns[] = {
     {strangler::kEpochRefused, Ink::undecided, "fenced {}"},
     {strangler::kWaitsForMove, Ink::slow, "holds requests, {}"},
     {strangler::kTooLargeToCopy, Ink::undecided, "{} too large to mirror"},
-    {strangler::kTooManyCopies, Ink::undecided, "{} not mirrored"},
+    {strangler::kShadowSkipped, Ink::undecided, "{} not mirrored"},
     {strangler::kDriftFound, Ink::refusing, "finds drift {}"},
-    {strangler::kDriftMended, Ink::good, "repairs {}"},
+    {strangler::kDriftRepaired, Ink::good, "repairs {}"},
     {strangler::kChangeCopied, Ink::quiet, "replicates {}"},
     {calls::kCacheHit, Ink::quiet, "cache hits {}"}};
 // A proxy's `limits.retries` records the same event as a budget.

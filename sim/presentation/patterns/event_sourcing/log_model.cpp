@@ -17,7 +17,7 @@ namespace {
 std::span<const Name> indexed_log_events() {
   using namespace event_sourcing;
   static constexpr Name kNames[] = {kAggregateLoaded,   kAppendConflicted, kAppendRepeated, kCommandRecognised,
-                                    kSnapshotKept,      kTruncated,        kBuried,         kRebuildFailed,
+                                    kSnapshotKept,      kTruncated,        kStreamDeleted,  kRebuildFailed,
                                     kSubscriptionBegan, kEventHandled,     kEventRetried,   kEventParked,
                                     kEventsMissed,      kCompensated};
   return kNames;

@@ -205,7 +205,7 @@ struct BrokerCards {
       rows.label.text = fmt::format("{} of {} {}", kRowsMax, model.readers().size(), rows.label.text);
     const std::int64_t expired = model.recorded().count(pubsub::kExpired, nodes, now);
     return {rows, lost_part(fmt::format("{} expired unread", expired), expired),
-            count_part(model.recorded().count(pubsub::kTakenBack, nodes, now), "", "requeued"),
+            count_part(model.recorded().count(pubsub::kMessageRequeued, nodes, now), "", "requeued"),
             count_part(model.recorded().count(pubsub::kTakenOver, nodes, now), "session takeover", "so far",
                        Ink::undecided)};
   }

@@ -185,7 +185,7 @@ struct ConsumerCards {
                          is_retained ? "the retained message" : "messages");
     }
     if (has_crashed) return ", because a crash came before the acknowledgement";
-    const Record* requeued = latest(pubsub::kTakenBack, group.nodes);
+    const Record* requeued = latest(pubsub::kMessageRequeued, group.nodes);
     if (requeued == nullptr || requeued->b != 1 || group.kind->name != "subscriber") return "";
     const Duration deadline = group.values.duration("ack_deadline");
     const bool has_queued = group.values.word("delivery") == "push" &&
@@ -230,7 +230,7 @@ struct ConsumerCards {
     std::vector<NodeId> crashed = group.nodes;
     std::erase_if(crashed, [&](const NodeId& node) {
       // A topic goes on leasing to a node that is down, which would hide that the first leases have ended.
-      const Record* requeued = latest(pubsub::kTakenBack, {&node, 1});
+      const Record* requeued = latest(pubsub::kMessageRequeued, {&node, 1});
       return out.is_up({&node, 1}) || model.leased(node, now) == 0 ||
              (requeued != nullptr && requeued->time > out.frame.state.nodes[index(node)].since);
     });

@@ -20,9 +20,9 @@ namespace {
 
 // Events that are about one message, with its operation in `a`.
 constexpr Name kAboutMessages[] = {
-    kMessageStored, kMessageBegun, kMessageDone,  kResultPublished, kHandedOut,
-    kTakenBack,     kAcknowledged, kDeadLettered, kExpired,         kWorkFailed,
-    kQueued,        kNotQueued,    kSentOn,       client::kRetried, service::kEffectApplied};
+    kMessageStored,   kMessageBegun, kMessageDone,      kResultPublished, kMessageDelivered,
+    kMessageRequeued, kAcknowledged, kDeadLettered,     kExpired,         kWorkFailed,
+    kQueued,          kNotQueued,    kMessageForwarded, client::kRetried, service::kEffectApplied};
 
 bool isDone(const Record& event) {
   return event.name == kMessageDone.id() || event.name == service::kEffectApplied.id() ||
@@ -145,16 +145,16 @@ class WayTracer {
     if (name == kNotQueued.id())
       return step(record, Standing::refusing,
                   fmt::format("drops the message: the queue for {} is full", nameOf(record.peer)));
-    if (name == kHandedOut.id()) {
+    if (name == kMessageDelivered.id()) {
       attempt(record, record.peer, Attempt::Stage::sent, "delivered").isAwaited = true;
-    } else if (name == kSentOn.id()) {
+    } else if (name == kMessageForwarded.id()) {
       if (Attempt* former = oldest(record.peer, Attempt::Stage::sent))
         finish(*former, record, Standing::refusing, "no response");
       Attempt& made = attempt(record, record.peer, Attempt::Stage::sent,
                               fmt::format("sent{} with QoS {}", record.c == 1 ? " again" : "", record.b));
       // Nobody waits for an answer to QoS 0, and a client knows a repetition of QoS 2.
       if (record.b == 0 || (record.b == 2 && record.c == 1)) legs_[made.leg].to = record.time;
-    } else if (name == kAcknowledged.id() || name == kTakenBack.id()) {
+    } else if (name == kAcknowledged.id() || name == kMessageRequeued.id()) {
       onHandling(record);
     }
   }

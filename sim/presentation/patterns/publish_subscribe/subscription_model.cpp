@@ -46,8 +46,8 @@ bool SubscriptionModel::follow(const Record& record) {
   if (!contains(group_, record.node) && !contains(group_, record.peer)) return false;
   follow_rebalance(record);
   const auto is = [&](Name name) { return record.name == name.id(); };
-  const bool is_retry =
-      ((is(pubsub::kHandedOut) || is(pubsub::kWorkFailed)) && record.b > 1) || (is(pubsub::kSentOn) && record.c == 1);
+  const bool is_retry = ((is(pubsub::kMessageDelivered) || is(pubsub::kWorkFailed)) && record.b > 1) ||
+                        (is(pubsub::kMessageForwarded) && record.c == 1);
   if ((is_retry || is(pubsub::kDeadLettered)) && gui::messageOf(record))
     problems_.push_back({is_retry ? retried : dead_lettered, record.a, record.time});
   if (is_counted_ && is(pubsub::kDeadLettered) && group_.linked(LinkType::dead_letters) == nullptr) {

@@ -30,7 +30,7 @@ std::span<const Name> topic_incidents() {
                                     kCommitRefused,
                                     kOffsetReset,
                                     kTransactionAborted,
-                                    kTakenBack,
+                                    kMessageRequeued,
                                     kWorkFailed,
                                     kDeadLettered,
                                     kExpired,
@@ -93,11 +93,12 @@ std::vector<Name> TopicModel::events() {
   names.insert(names.end(), topic_incidents().begin(), topic_incidents().end());
   add({kMessageStored, kMessageReceived, kMessageConfirmed, kMessagesDeleted, kPartitionLed, kInSyncChanged,
        kCommittedTo});
-  add({kOffsetCommitted, kPartitionTaken, kPartitionGivenUp, kPositionDeleted});
+  add({kOffsetCommitted, kPartitionTaken, kPartitionGivenUp, kOffsetOutOfRange});
   add({kProducerBegan, kTransactionReached, kTransactionMarked, kTransactionCommitted});
-  add({kSubscribed, kSubscriptionCreated, kHandedOut, kAcknowledged, kMessageFiltered, kMessageDiscarded,
+  add({kSubscribed, kSubscriptionCreated, kMessageDelivered, kAcknowledged, kMessageFiltered, kMessageDiscarded,
        kDeadLetterKept});
-  add({pubsub::kQueued, kNotQueued, kSentOn, kMessageBegun, kMessageDone, kResultPublished, service::kEffectApplied});
+  add({pubsub::kQueued, kNotQueued, kMessageForwarded, kMessageBegun, kMessageDone, kResultPublished,
+       service::kEffectApplied});
   add({cqrs::kProjected, cqrs::kSuperseded, cqrs::kRelayBegan, cqrs::kRelayed, event_sourcing::kEventFinished});
   return names;
 }
@@ -209,8 +210,8 @@ void TopicModel::lease(Reader& reader, std::int64_t offset, NodeId holder, Recor
 
 bool TopicModel::follow_broker(const Record& record, Reader& reader) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
-  if (is(pubsub::kHandedOut) || is(pubsub::kTakenBack)) {
-    lease(reader, record.c, is(pubsub::kHandedOut) ? record.peer : kNoNode, record.id);
+  if (is(pubsub::kMessageDelivered) || is(pubsub::kMessageRequeued)) {
+    lease(reader, record.c, is(pubsub::kMessageDelivered) ? record.peer : kNoNode, record.id);
   } else if (is(pubsub::kOffsetCommitted)) {
     if (const auto place = own_place(partition_in(record.b), offset_in(record.b))) {
       reader.positions[partition_in(*place)].change(record.id).committed = offset_in(*place);
@@ -251,7 +252,7 @@ bool TopicModel::follow_reader(const Record& record, Reader& reader) {
     settle(reader, message->second, Fate::processed, record.id);
     return true;
   }
-  if (is(pubsub::kPartitionTaken) || is(pubsub::kPositionDeleted)) {
+  if (is(pubsub::kPartitionTaken) || is(pubsub::kOffsetOutOfRange)) {
     // Without an offset, it starts at the end.
     std::optional<std::int64_t> place = own_place(record.a, std::max<std::int64_t>(0, record.c));
     if (place && record.c < 0) place = place_of(partition_in(*place), partitions_[partition_in(*place)].latest().end);

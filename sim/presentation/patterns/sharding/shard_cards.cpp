@@ -190,7 +190,7 @@ std::vector<Part> add_rebalance(const ShardScene& scene) {
                                                        model.percent(std::abs(held - before))));
     return {};
   }
-  if (scene.latest({sharding::kShardGivenUp}, model.placer.nodes).id == rebalance.began) return {};
+  if (scene.latest({sharding::kShardAbandoned}, model.placer.nodes).id == rebalance.began) return {};
   const bool has_plan = rebalance.is_running && rebalance.planned > 0;
   const std::string moved =
       has_plan ? fmt::format("{} of {} moved so far", rebalance.moved, counted(rebalance.planned, model.unit))
@@ -207,7 +207,7 @@ std::vector<Part> add_rebalance(const ShardScene& scene) {
 // What the directory cannot or will not move.
 void add_obstacles(const ShardScene& scene, Card& map) {
   const ShardModel& model = scene.model;
-  if (const Record lost = scene.latest({sharding::kShardGivenUp}, model.placer.nodes); exists(lost)) {
+  if (const Record lost = scene.latest({sharding::kShardAbandoned}, model.placer.nodes); exists(lost)) {
     scene.card(lost.peer).parts.front() = {Part::Type::bar,
                                            {fmt::format("data of {} lost", counted(lost.a, model.unit)), Ink::refusing},
                                            0,
@@ -225,7 +225,7 @@ void add_obstacles(const ShardScene& scene, Card& map) {
       scene.say(Rank::failing,
                 fmt::format("Jumbo chunk {} is stuck on {}: its single key of {} MB can be neither moved nor split", n,
                             scene.name(chunk.owner), jumbo.c));
-    else if (!exists(scene.latest({sharding::kShardGivenUp}, model.placer.nodes)))
+    else if (!exists(scene.latest({sharding::kShardAbandoned}, model.placer.nodes)))
       scene.say(Rank::transition,
                 fmt::format("Jumbo chunk {}, one key of {} MB, was stuck on {} until an operator forced its move", n,
                             jumbo.c, scene.name(jumbo.peer)));

@@ -97,7 +97,7 @@ std::vector<Name> ShardModel::events() {
           sharding::kShardAdded,
           sharding::kShardDrained,
           sharding::kShardRemoved,
-          sharding::kShardGivenUp,
+          sharding::kShardAbandoned,
           sharding::kKeyHot,
           sharding::kKeyCooled,
           sharding::kStored,
@@ -181,7 +181,7 @@ bool ShardModel::follow_placer(const Record& record) {
     change_members(record, record.peer, {"", true}, "was added");
   } else if (is(sharding::kShardDrained)) {
     change_members(record, record.peer, {"draining", false, true}, "was told to drain");
-  } else if (is(sharding::kShardGivenUp)) {
+  } else if (is(sharding::kShardAbandoned)) {
     change_members(record, record.peer, {"abandoned"}, "was abandoned");
   } else if (is(sharding::kShardRemoved)) {
     members_[number_of(record.peer)].set(record.id, {"removed"});

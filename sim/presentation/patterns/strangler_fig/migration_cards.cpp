@@ -191,8 +191,8 @@ class FacadeCards {
   }
 
   void show_waiting_users(const Activity& activity, const run_file::Frame& frame, Content& content) const {
-    if (activity.count(strangler::kHeldUp, facade_.nodes) == 0) return;
-    const std::string wait = phrase::duration(activity.mean_duration(strangler::kHeldUp, facade_.nodes));
+    if (activity.count(strangler::kDelayedByShadow, facade_.nodes) == 0) return;
+    const std::string wait = phrase::duration(activity.mean_duration(strangler::kDelayedByShadow, facade_.nodes));
     for_each_card(facade_, frame, content, [&](Card& card, auto) {
       put_after_warnings(card, {.label = {fmt::format("users wait {} for copies", wait), Ink::slow}});
     });
@@ -322,7 +322,7 @@ class FacadeCards {
     if (route.recent.wrong > 0) say(content, failing, name + " gives users wrong responses");
     if (const std::int64_t large = route.lane.tooLargeToCopy.at(now); large > 0)
       say(content, fault, phrase::count(large, "request") + (large == 1 ? " was" : " were") + " too large to mirror");
-    if (route.stage() == Stage::shadow && activity.count(strangler::kTooManyCopies, facade_.nodes) > 2)
+    if (route.stage() == Stage::shadow && activity.count(strangler::kShadowSkipped, facade_.nodes) > 2)
       say(content, fault, fmt::format("{} does not keep up with the copies, so {} skips some", name, facade_.name));
     if (activity.operations.contains({facade_.nodes[0], route.lane.service, client_history::kCreate.id()}) &&
         activity.between(facade_.nodes, route.service.nodes).endings.of(Ending::conflict) > 0)
@@ -334,7 +334,7 @@ class FacadeCards {
         fmt::format("{} and {} disagree on {}", legacy_.name, name, phrase::count(route.data.differing, "row"));
     for (const GroupSpec* scanner : input_.system.linked_to(route.service, LinkType::calls))
       if (activity.count(strangler::kDriftFound, scanner->nodes) > 2 &&
-          activity.count(strangler::kDriftMended, scanner->nodes) == 0)
+          activity.count(strangler::kDriftRepaired, scanner->nodes) == 0)
         text += fmt::format(", which {} does not repair", scanner->name);
     say(content, transition, text);
   }

@@ -28,8 +28,8 @@ variants:
     title: Open for 30 s, and probes time out after 50 ms
     set: { system.worker.calls.cache.breaker.wait_open: 30s, system.worker.calls.cache.breaker.half_open_timeout: 50ms }
 expect:
-  - { metric: utilisation, of: worker, during: 70s..160s, at_least: 99%, variant: incident }
+  - { metric: utilization, of: worker, during: 70s..160s, at_least: 99%, variant: incident }
   # 42 probes of 250 ms, or of 50 ms, in each 30 s on two workers.
-  - { metric: utilisation, of: worker, during: 70s..160s, at_least: 15%, at_most: 19%, variant: longer }
-  - { metric: utilisation, of: worker, during: 70s..160s, at_least: 3%, at_most: 4%, variant: cure }
+  - { metric: utilization, of: worker, during: 70s..160s, at_least: 15%, at_most: 19%, variant: longer }
+  - { metric: utilization, of: worker, during: 70s..160s, at_least: 3%, at_most: 4%, variant: cure }
 accept: [failed requests at user]

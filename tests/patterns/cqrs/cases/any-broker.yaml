@@ -30,9 +30,9 @@ faults:
   - { at: 5500ms, crash: mqtt-page, for: 200ms }
 expect:
   - { invariants: all }
-  - { metric: changes_shown, of: kafka-page, at_least: 305 }
+  - { metric: changes_applied, of: kafka-page, at_least: 305 }
   - { metric: projection_lag, stat: p99, of: kafka-page, during: 7500ms..8s, at_most: 100ms }
-  - { metric: changes_shown, of: cloud-page, at_least: 305 }
+  - { metric: changes_applied, of: cloud-page, at_least: 305 }
   - { metric: projection_lag, stat: p99, of: cloud-page, during: 7500ms..8s, at_most: 100ms }
-  - { metric: changes_shown, of: mqtt-page, at_least: 305 }
+  - { metric: changes_applied, of: mqtt-page, at_least: 305 }
   - { metric: projection_lag, stat: p99, of: mqtt-page, during: 7500ms..8s, at_most: 100ms }

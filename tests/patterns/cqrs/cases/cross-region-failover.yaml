@@ -12,7 +12,7 @@ variants:
   - { id: reported }
   - { id: fixed, set: { system.db.failover.exclude: us-west } }
 expect:
-  - { invariants: nothing-lost, is: violated, variant: reported }
+  - { invariants: no-lost-writes, is: violated, variant: reported }
   - { metric: data_lost, of: db, at_least: 700, variant: reported }
   - { metric: latency, stat: p50, of: user, during: 75s..90s, at_least: 60ms, variant: reported }
   - { invariants: all, variant: fixed }

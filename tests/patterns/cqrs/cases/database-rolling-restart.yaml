@@ -16,4 +16,4 @@ expect:
   - { metric: standby_promotions, of: db, is: 2 }
   - { metric: commits_lost, of: db, is: 0 }
   - { metric: success_rate, of: user, is: 100% }
-  - { metric: changes_shown, of: page, at_least: 200 }
+  - { metric: changes_applied, of: page, at_least: 200 }

@@ -11,7 +11,7 @@ variants:
   - { id: fenced, set: {} }
   - { id: unfenced, set: { system.db.failover.fencing: false } }
 expect:
-  - { invariants: nothing-lost, is: violated }
+  - { invariants: no-lost-writes, is: violated }
   - { metric: commits_lost, of: db, at_most: 30, variant: fenced }
   - { metric: commits_lost, of: db, at_least: 115, variant: unfenced }
   - { event: log_rewound, of: db-1, is: 1 }

@@ -15,8 +15,8 @@ faults:
   - { at: 5s, rebuild: direct }
 expect:
   - { invariants: all }
-  - { invariants: all-shown }
-  - { invariants: rebuilt-is-live }
-  - { metric: changes_shown, of: page, at_least: 280 }
-  - { metric: changes_shown, of: direct, at_least: 280 }
+  - { invariants: all-projected }
+  - { invariants: rebuild-caught-up }
+  - { metric: changes_applied, of: page, at_least: 280 }
+  - { metric: changes_applied, of: direct, at_least: 280 }
   - { metric: projection_lag, stat: p50, of: page, at_most: 100ms }

@@ -15,6 +15,6 @@ system:
   newcomer: { kind: event-handler, follows: store, begins_at: 5s }
 expect:
   - { invariants: all }
-  - { metric: changes_shown, of: page, at_most: 10 }
-  - { metric: changes_shown, of: shelf, at_most: 15 }
+  - { metric: changes_applied, of: page, at_most: 10 }
+  - { metric: changes_applied, of: shelf, at_most: 15 }
 accept: [failed requests at batch]

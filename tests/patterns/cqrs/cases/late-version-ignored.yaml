@@ -16,4 +16,4 @@ variants:
 expect:
   - { invariants: all, variant: values }
   - { invariants: all, variant: counters }
-  - { invariants: view-is-fold, is: violated, variant: deposits }
+  - { invariants: view-matches-source, is: violated, variant: deposits }

@@ -12,8 +12,8 @@ system:
 faults:
   - { at: 5s, crash: orders }
 expect:
-  - { invariants: all-shown, is: violated }
+  - { invariants: all-projected, is: violated }
   - { invariants: all-relayed }
-  - { metric: changes_shown, of: skipper, at_least: 170 }
-  - { metric: changes_shown, of: page, at_most: 120 }
+  - { metric: changes_applied, of: skipper, at_least: 170 }
+  - { metric: changes_applied, of: page, at_most: 120 }
 accept: [failed requests at user]

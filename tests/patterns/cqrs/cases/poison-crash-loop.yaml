@@ -7,5 +7,5 @@ system:
   page: { kind: read-model, follows: orders, projection: { poison_key: 3, on_poison: crash, restart_after: 1s } }
 expect:
   - { event: change_failed, of: page, at_least: 5 }
-  - { metric: changes_shown, of: page, at_most: 40 }
-  - { invariants: all-shown, is: violated }
+  - { metric: changes_applied, of: page, at_most: 40 }
+  - { invariants: all-projected, is: violated }

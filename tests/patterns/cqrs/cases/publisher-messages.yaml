@@ -10,8 +10,8 @@ faults:
   - { at: 1s, pause: news, for: 1s }
 expect:
   - { invariants: all }
-  - { invariants: all-shown }
-  - { invariants: view-is-fold, is: violated }
-  - { metric: changes_shown, of: page, at_least: 155, at_most: 160 }
-  - { metric: changes_shown, of: naive, at_least: 161 }
+  - { invariants: all-projected }
+  - { invariants: view-matches-source, is: violated }
+  - { metric: changes_applied, of: page, at_least: 155, at_most: 160 }
+  - { metric: changes_applied, of: naive, at_least: 161 }
   - { metric: projection_lag, stat: p50, of: page, at_most: 50ms }

@@ -14,4 +14,4 @@ faults:
   - { at: 5s, stop: news, for: 700ms }
 expect:
   - { invariants: all }
-  - { metric: changes_shown, of: page, at_least: 310 }
+  - { metric: changes_applied, of: page, at_least: 310 }

@@ -18,9 +18,9 @@ faults:
   - { at: 4s, crash: direct, for: 300ms }
 expect:
   - { invariants: all }
-  - { metric: changes_shown, of: page, at_least: 310 }
-  - { metric: changes_shown, of: direct, at_least: 310 }
-  - { metric: changes_shown, of: paired, at_least: 310, at_most: 330 }
+  - { metric: changes_applied, of: page, at_least: 310 }
+  - { metric: changes_applied, of: direct, at_least: 310 }
+  - { metric: changes_applied, of: paired, at_least: 310, at_most: 330 }
   - { metric: changes_relayed, of: capture, at_least: 310 }
   - { metric: projection_lag, stat: p50, of: page, at_most: 200ms }
   - { metric: unrelayed_changes, of: relay, at_most: 40 }

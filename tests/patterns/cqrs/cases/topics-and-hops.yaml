@@ -22,7 +22,7 @@ faults:
   - { at: 3s, rebuild: shelf, optional: true }
 expect:
   - { invariants: all }
-  - { invariants: rebuilt-is-live }
-  - { metric: changes_shown, of: page, at_least: 225, at_most: 240 }
-  - { metric: changes_shown, of: shelf, at_least: 230, at_most: 240 }
+  - { invariants: rebuild-caught-up }
+  - { metric: changes_applied, of: page, at_least: 225, at_most: 240 }
+  - { metric: changes_applied, of: shelf, at_least: 230, at_most: 240 }
   - { metric: projection_lag, stat: p50, of: shelf, at_most: 200ms }

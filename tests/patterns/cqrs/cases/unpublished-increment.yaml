@@ -9,6 +9,6 @@ system:
 faults:
   - { at: 2s, crash: bus, for: 500ms }
 expect:
-  - { invariants: view-is-fold, is: violated }
-  - { invariants: all-shown, is: violated }
+  - { invariants: view-matches-source, is: violated }
+  - { invariants: all-projected, is: violated }
 accept: [half-done operations at shop, failed requests at user]

@@ -13,5 +13,5 @@ faults:
   - { at: 2500ms, crash: vault, for: 100ms }
 expect:
   - { invariants: all }
-  - { metric: money_under_way, of: ledger, is: 20 }
-  - { metric: money_under_way, of: ledger and vault, is: 20 }
+  - { metric: money_in_transit, of: ledger, is: 20 }
+  - { metric: money_in_transit, of: ledger and vault, is: 20 }

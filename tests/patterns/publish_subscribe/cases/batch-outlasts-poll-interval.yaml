@@ -25,10 +25,10 @@ variants:
   - { id: long-interval, title: An interval of 10 s, set: { system.sync.max_poll_interval: 10s } }
 expect:
   - { invariants: all }
-  - { event: stayed_too_long, of: sync, after: 45s, within: 10s, variant: incident }
-  - { metric: handled_again, of: sync, at_least: 300, variant: incident }
+  - { event: poll_interval_exceeded, of: sync, after: 45s, within: 10s, variant: incident }
+  - { metric: reprocessed, of: sync, at_least: 300, variant: incident }
   - { metric: lag, stat: max, of: sync, during: 50s..60s, at_least: 400, variant: incident }
-  - { metric: handled_again, of: sync, is: 0, variant: small-batches }
-  - { metric: handled_again, of: sync, is: 0, variant: long-interval }
+  - { metric: reprocessed, of: sync, is: 0, variant: small-batches }
+  - { metric: reprocessed, of: sync, is: 0, variant: long-interval }
   - { metric: lag, stat: max, of: sync, during: 50s..60s, at_most: 10, variant: small-batches }
   - { metric: lag, stat: max, of: sync, during: 50s..60s, at_most: 10, variant: long-interval }

@@ -9,4 +9,4 @@ faults:
   - { during: 1s..4s, loss: news -> screen, probability: 100% }
   - { during: 1500ms..5s, pause: news }
 expect:
-  - { invariants: sessions-kept }
+  - { invariants: session-delivery }

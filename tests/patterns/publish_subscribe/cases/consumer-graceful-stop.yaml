@@ -19,14 +19,14 @@ expect:
   - { invariants: all }
   - { event: member_evicted, of: news, is: 0 }
   - { metric: handled, of: periodic, during: 4s..7s, at_least: 110 }
-  - { metric: handled_again, of: periodic, is: 0 }
+  - { metric: reprocessed, of: periodic, is: 0 }
   - { metric: lost_messages, of: periodic, is: 0 }
   - { metric: handled, of: early, during: 4s..7s, at_least: 110 }
-  - { metric: handled_again, of: early, is: 0 }
+  - { metric: reprocessed, of: early, is: 0 }
   - { metric: lost_messages, of: early, is: 0 }
   - { metric: handled, of: atomic, during: 4s..7s, at_least: 110 }
-  - { metric: handled_again, of: atomic, is: 0 }
+  - { metric: reprocessed, of: atomic, is: 0 }
   - { metric: lost_messages, of: atomic, is: 0 }
   - { metric: handled, of: forwarding, during: 4s..7s, at_least: 110 }
-  - { metric: handled_again, of: forwarding, is: 0 }
+  - { metric: reprocessed, of: forwarding, is: 0 }
   - { metric: lost_messages, of: forwarding, is: 0 }

@@ -24,4 +24,4 @@ expect:
   - { invariants: all }
   - { metric: handled, of: archive, at_least: 70, at_most: 112 }
   - { metric: handled, of: clerk, at_least: 8, at_most: 50 }
-  - { metric: handled_again, of: archive, is: 0 }
+  - { metric: reprocessed, of: archive, is: 0 }

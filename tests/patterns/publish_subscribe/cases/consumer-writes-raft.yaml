@@ -25,6 +25,6 @@ faults:
   - { at: 7s, kill: leader of store, for: 1s }
 expect:
   - { invariants: all }
-  - { metric: handled_again, of: worker, at_least: 1 }
+  - { metric: reprocessed, of: worker, at_least: 1 }
   - { metric: lost_messages, of: worker, is: 0 }
   - { metric: handled, of: worker, at_least: 235 }

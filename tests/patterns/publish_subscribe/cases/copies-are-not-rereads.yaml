@@ -12,5 +12,5 @@ faults:
   - { at: 2s, kill: relay, for: 200ms }
 expect:
   - { invariants: all }
-  - { metric: handled_again, of: mailer, at_least: 35 }
-  - { metric: handled_again, of: biller, at_least: 35 }
+  - { metric: reprocessed, of: mailer, at_least: 35 }
+  - { metric: reprocessed, of: biller, at_least: 35 }

@@ -11,4 +11,4 @@ faults:
 expect:
   - { invariants: all }
   - { metric: handled, of: mailer, during: 55s..60s, at_least: 1 }
-  - { metric: handled_again, of: mailer, at_least: 250 }
+  - { metric: reprocessed, of: mailer, at_least: 250 }

@@ -9,7 +9,7 @@ faults:
   - { at: 5s, kill: mailer, for: 100ms }
 expect:
   - { invariants: all }
-  - { event: taken_back, of: news, during: 0s..22s, is: 0 }
-  - { event: taken_back, of: news, during: 22s..26s, at_least: 9 }
+  - { event: message_requeued, of: news, during: 0s..22s, is: 0 }
+  - { event: message_requeued, of: news, during: 22s..26s, at_least: 9 }
   - { metric: handled, of: mailer, during: 10s..20s, at_least: 45 }
   - { metric: lost_messages, of: mailer, is: 0 }

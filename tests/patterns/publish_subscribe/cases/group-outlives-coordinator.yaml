@@ -11,6 +11,6 @@ faults:
   - { at: 20s, stop: mailer-2 }
 expect:
   - { invariants: all }
-  - { metric: handled_again, of: mailer, is: 0 }
+  - { metric: reprocessed, of: mailer, is: 0 }
   - { metric: delivery_time, stat: max, of: mailer, during: 10s..19s, at_most: 1s }
   - { metric: handled, of: mailer, during: 25s..30s, at_least: 95 }

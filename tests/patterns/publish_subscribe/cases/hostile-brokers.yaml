@@ -46,5 +46,5 @@ expect:
   - { invariants: all }
   - { metric: handled, of: mailer, during: 95s..100s, at_least: 1 }
   - { metric: lost_messages, of: mailer, is: 0 }
-  - { metric: handled_again, of: reader, is: 0 }
+  - { metric: reprocessed, of: reader, is: 0 }
 accept: [failed requests at shop, leader outages at news]

@@ -34,5 +34,5 @@ expect:
   - { invariants: all }
   - { metric: handled, of: mailer, during: 115s..120s, at_least: 1 }
   - { metric: lost_messages, of: mailer, is: 0 }
-  - { metric: handled_again, of: reader, is: 0 }
+  - { metric: reprocessed, of: reader, is: 0 }
 accept: [leader outages at news]

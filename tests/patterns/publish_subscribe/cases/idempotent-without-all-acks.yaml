@@ -11,5 +11,5 @@ variants:
   - { id: unset, title: Unset }
   - { id: idempotent, title: Idempotent, set: { system.shop.idempotent: true } }
 expect:
-  - { metric: handled_again, of: mailer, at_least: 1, variant: unset }
-  - { metric: handled_again, of: mailer, is: 0, variant: idempotent }
+  - { metric: reprocessed, of: mailer, at_least: 1, variant: unset }
+  - { metric: reprocessed, of: mailer, is: 0, variant: idempotent }

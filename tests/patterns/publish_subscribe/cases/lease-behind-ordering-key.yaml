@@ -9,5 +9,5 @@ variants:
   - { id: ordered, set: { system.mailer.enable_message_ordering: true } }
   - { id: unordered }
 expect:
-  - { metric: handled_again, of: mailer, is: 0, variant: ordered }
-  - { metric: handled_again, of: mailer, at_least: 3, variant: unordered }
+  - { metric: reprocessed, of: mailer, is: 0, variant: ordered }
+  - { metric: reprocessed, of: mailer, at_least: 3, variant: unordered }

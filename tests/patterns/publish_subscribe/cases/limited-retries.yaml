@@ -15,7 +15,7 @@ variants:
   - { id: killed, set: { faults.kill.enabled: true } }
   - { id: rejected, set: { faults.outage.enabled: true, system.shop.retries: 2 } }
 expect:
-  - { metric: handled_again, of: mailer, is: 0 }
+  - { metric: reprocessed, of: mailer, is: 0 }
   - { metric: success_rate, of: shop, at_least: 99%, at_most: 99.9%, variant: paused }
   - { metric: success_rate, of: shop, is: 100%, variant: retried }
   - { metric: success_rate, of: shop, at_least: 99.9%, variant: killed }

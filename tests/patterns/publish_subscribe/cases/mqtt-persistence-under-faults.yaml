@@ -14,7 +14,7 @@ faults:
   - { at: 14s, crash: hub, for: 500ms }
 expect:
   - { invariants: all }
-  - { metric: handled_again, of: screen, during: 0s..9s, is: 0 }
+  - { metric: reprocessed, of: screen, during: 0s..9s, is: 0 }
   - { metric: handled, of: screen, during: 18s..20s, at_least: 60 }
   - { state: announced, of: each screen, during: 19s..20s, is: online }
   - { metric: data_lost, of: screen, at_most: 120 }

@@ -16,7 +16,7 @@ variants:
 expect:
   - { invariants: all }
   - { metric: lost_messages, of: screen, is: 0, variant: stopped }
-  - { metric: handled_again, of: screen, is: 0, variant: stopped }
+  - { metric: reprocessed, of: screen, is: 0, variant: stopped }
   - { metric: lost_messages, of: screen, at_least: 55, variant: volatile }
   - { metric: lost_messages, of: screen, at_least: 14, at_most: 17, variant: crashed }
   - { metric: lost_messages, of: screen, is: 0, variant: each-change }

@@ -23,4 +23,4 @@ faults:
   - { at: 7s, outage: hub, for: 500ms }
 expect:
   - { invariants: all }
-  - { metric: money_under_way, of: journal, at_most: 20 }
+  - { metric: money_in_transit, of: journal, at_most: 20 }

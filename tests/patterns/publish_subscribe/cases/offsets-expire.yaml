@@ -14,6 +14,6 @@ faults:
 expect:
   - { invariants: all }
   - { event: offsets_expired, of: log, at_least: 1, at_most: 1 }
-  - { metric: handled_again, of: absent, is: 30 }
-  - { metric: handled_again, of: brief, is: 0 }
-  - { metric: handled_again, of: reduced, is: 0 }
+  - { metric: reprocessed, of: absent, is: 30 }
+  - { metric: reprocessed, of: brief, is: 0 }
+  - { metric: reprocessed, of: reduced, is: 0 }

@@ -27,5 +27,5 @@ expect:
   - { metric: handled, of: mailer, at_least: 390, at_most: 400 }
   - { metric: handled, of: auditor, at_least: 390, at_most: 400 }
   - { metric: handled, of: packer, is: 0 }
-  - { metric: handled_again, is: 0 }
+  - { metric: reprocessed, is: 0 }
   - { metric: lost_messages, is: 0 }

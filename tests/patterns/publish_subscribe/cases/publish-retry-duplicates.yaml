@@ -14,5 +14,5 @@ variants:
 expect:
   - { invariants: all }
   - { metric: out_of_order, of: mailer, is: 0 }
-  - { metric: handled_again, of: mailer, at_least: 5, variant: default }
-  - { metric: handled_again, of: mailer, is: 0, variant: idempotent }
+  - { metric: reprocessed, of: mailer, at_least: 5, variant: default }
+  - { metric: reprocessed, of: mailer, is: 0, variant: idempotent }

@@ -18,6 +18,6 @@ expect:
   - { metric: lost_messages, of: slow, at_least: 90 }
   - { event: work_failed, of: refusing, at_least: 8, at_most: 12 }
   - { metric: out_of_order, of: ordered, is: 0 }
-  - { metric: handled_again, of: replayed, at_least: 49, at_most: 51 }
-  - { metric: handled_again, of: unretained, at_most: 1 }
+  - { metric: reprocessed, of: replayed, at_least: 49, at_most: 51 }
+  - { metric: reprocessed, of: unretained, at_most: 1 }
   - { metric: data_lost, of: unretained, at_most: 25 }

@@ -35,4 +35,4 @@ expect:
   - { metric: handled, of: biller, at_least: 470, at_most: 500 }
   - { metric: handled, of: post, at_least: 470, at_most: 500 }
   - { metric: lost_messages, is: 0 }
-  - { metric: handled_again, is: 0 }
+  - { metric: reprocessed, is: 0 }

@@ -17,6 +17,6 @@ expect:
   - { invariants: all }
   - { metric: handled, of: copier, at_least: 238 }
   - { metric: out_of_order, of: copier, is: 0 }
-  - { metric: handled_again, of: copier, is: 0 }
+  - { metric: reprocessed, of: copier, is: 0 }
   - { metric: handled, of: clerk, is: 3 }
   - { metric: errors, of: mail, at_most: 11 }

@@ -14,8 +14,8 @@ faults:
 expect:
   - { invariants: all }
   - { metric: delivery_time, stat: max, of: pulled, at_most: 800ms }
-  - { metric: handled_again, of: pulled, is: 0 }
+  - { metric: reprocessed, of: pulled, is: 0 }
   - { metric: delivery_time, stat: max, of: pushed, at_most: 800ms }
-  - { metric: handled_again, of: pushed, is: 0 }
+  - { metric: reprocessed, of: pushed, is: 0 }
   - { metric: delivery_time, stat: max, of: ordered, at_most: 800ms }
-  - { metric: handled_again, of: ordered, is: 0 }
+  - { metric: reprocessed, of: ordered, is: 0 }

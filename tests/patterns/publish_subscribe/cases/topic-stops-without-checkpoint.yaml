@@ -10,7 +10,7 @@ variants:
   - { id: unsaved, set: { faults.deploy: { at: 10s, stop: bus, for: 1s }, system.bus.checkpoint_on_stop: false } }
   - { id: kill, set: { faults.deploy: { at: 10s, kill: bus, for: 1s } } }
 expect:
-  - { metric: handled_again, of: sink, is: 0, variant: stop }
-  - { metric: handled_again, of: sink, is: 5, variant: unsaved }
-  - { metric: handled_again, of: sink, is: 5, variant: kill }
+  - { metric: reprocessed, of: sink, is: 0, variant: stop }
+  - { metric: reprocessed, of: sink, is: 5, variant: unsaved }
+  - { metric: reprocessed, of: sink, is: 5, variant: kill }
   - { metric: data_lost, of: sink, is: 0 }

@@ -19,7 +19,7 @@ system:
 faults:
   - { at: 2s, add-shard: shard-4 }
   - { at: 9s, crash: shard-4 }
-  - { at: 10s, give-up-shard: shard-4 }
+  - { at: 10s, abandon-shard: shard-4 }
 expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 24s..28s, at_least: 99% }

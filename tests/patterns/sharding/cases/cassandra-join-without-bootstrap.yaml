@@ -15,7 +15,7 @@ variants:
   - { id: streamed, set: { system.ring.auto_bootstrap: true } }
 expect:
   - { event: bootstrap_skipped, of: ring, is: 3, variant: empty }
-  - { invariants: nothing-lost, is: violated, variant: empty }
+  - { invariants: no-lost-writes, is: violated, variant: empty }
   - { invariants: quorum-reads, is: violated, variant: empty }
   - { invariants: monotonic-quorum-reads, is: violated, variant: empty }
   - { invariants: all, variant: streamed }

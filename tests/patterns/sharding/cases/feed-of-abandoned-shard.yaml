@@ -20,10 +20,10 @@ faults:
   - { at: 1s, remove-shard: shard-2 }
   - { at: 2s, crash: shard-2 }
   - { at: 3s, crash: page, for: 200ms, disk: lose }
-  - { id: give-up, at: 4s, give-up-shard: shard-2 }
+  - { id: give-up, at: 4s, abandon-shard: shard-2 }
 expect:
   - { event: projected, of: page, during: 3700ms..4s, at_most: 0 }
   - { event: projected, of: page, during: 5s..7s, at_least: 100 }
   # The events of the abandoned shard are lost.
-  - { invariants: all-shown, is: violated }
-  - { invariants: view-is-fold, is: violated }
+  - { invariants: all-projected, is: violated }
+  - { invariants: view-matches-source, is: violated }

@@ -25,5 +25,5 @@ faults:
 expect:
   - { invariants: all }
   - { invariants: entity-order }
-  - { invariants: all-shown }
+  - { invariants: all-projected }
   - { event: range_handed_over, of: any shard, at_least: 1 }

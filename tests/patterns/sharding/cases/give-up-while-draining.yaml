@@ -19,7 +19,7 @@ system:
 faults:
   - { at: 2s, crash: shard-1 }
   - { at: 3s, remove-shard: shard-1 }
-  - { at: 5s, give-up-shard: shard-1 }
+  - { at: 5s, abandon-shard: shard-1 }
 expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 24s..28s, at_least: 99% }

@@ -25,7 +25,7 @@ system:
   directory: { kind: shard-directory, shards: shard, members: 4, placement: slots, pieces: 12, items: 300, value_size: 50KiB }
 faults:
   - { at: 2.01s, crash: shard-3 and shard-4 }
-  - { at: 3.01s, give-up-shard: shard-3 }
+  - { at: 3.01s, abandon-shard: shard-3 }
   - { at: 3.01s, remove-shard: shard-7 }
   - { at: 3.02s, add-shard: shard-9 }
   - { at: 6.02s, crash: shard-10, for: 200ms }

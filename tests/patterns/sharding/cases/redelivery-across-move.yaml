@@ -17,5 +17,5 @@ faults:
   - { at: 2s, kill: worker, for: 200ms }
 expect:
   - { invariants: all }
-  - { invariants: once-over-moves }
+  - { invariants: no-duplicate-writes }
   - { event: effect_known, of: shard-3, at_least: 10 }

@@ -25,7 +25,7 @@ system:
   directory: { kind: shard-directory, shards: shard, members: 4, placement: slots, pieces: 12, items: 300, value_size: 50KiB }
 faults:
   - { at: 2s, crash: shard-5 and shard-6 }
-  - { at: 2.1s, give-up-shard: shard-5 }
+  - { at: 2.1s, abandon-shard: shard-5 }
 expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 32s..37s, at_least: 99% }

@@ -25,7 +25,7 @@ system:
   directory: { kind: shard-directory, shards: shard, members: 3, placement: slots, pieces: 12, items: 300, value_size: 50KiB }
 faults:
   - { at: 2s, crash: shard-1 and shard-2 }
-  - { at: 5s, give-up-shard: shard-1 }
+  - { at: 5s, abandon-shard: shard-1 }
 expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 24s..28s, at_least: 99% }

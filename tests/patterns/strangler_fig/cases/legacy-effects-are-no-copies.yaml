@@ -11,4 +11,4 @@ system:
   mailer: { kind: service, workers: 8, effects: true }
 expect:
   - { invariants: all }
-  - { metric: copies, of: facade, at_least: 10 }
+  - { metric: shadow_requests, of: facade, at_least: 10 }

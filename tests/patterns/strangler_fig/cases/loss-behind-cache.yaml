@@ -16,4 +16,4 @@ system:
 faults:
   - { at: 3s, crash: new, disk: lose, for: 10ms }
 expect:
-  - { invariants: nothing-lost, is: violated }
+  - { invariants: no-lost-writes, is: violated }

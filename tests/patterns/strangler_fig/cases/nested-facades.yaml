@@ -23,4 +23,4 @@ expect:
   - { invariants: all }
   - { event: route_switched, of: migration, is: 1 }
   - { event: route_switched, of: right-migration, is: 1 }
-  - { metric: copies, of: left, at_least: 1 }
+  - { metric: shadow_requests, of: left, at_least: 1 }

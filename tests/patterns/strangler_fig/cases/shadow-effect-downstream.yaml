@@ -11,4 +11,4 @@ system:
   stock: { kind: service, workers: 8 }
   mailer: { kind: service, workers: 8, effects: true }
 expect:
-  - { invariants: copy-without-effect, is: violated }
+  - { invariants: shadow-without-side-effects, is: violated }

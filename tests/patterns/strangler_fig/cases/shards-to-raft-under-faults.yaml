@@ -33,4 +33,4 @@ system:
 nemesis: { profile: hostile, during: 500ms..5s, of: facade and migration and capture and router and shard and store, rate: 200/min, lasts: 20ms..400ms }
 expect:
   - { invariants: all }
-  - { event: sides_alike, of: capture, at_least: 1 }
+  - { event: in_sync_confirmed, of: capture, at_least: 1 }

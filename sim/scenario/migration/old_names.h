@@ -1,0 +1,45 @@
+// The names of format 1 that format 2 replaces, and the messages for a user who still gives one.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace orrery::migration {
+
+enum class NameKind : std::uint8_t { event, fault, invariant, metric, setting };
+enum class ValueChange : std::uint8_t { none, plus_one, start_position };
+
+struct Rename {
+  NameKind kind;
+  std::string_view old_name, name;  // the two paths of a setting differ only in their last key
+  std::string_view owner = {};      // of a setting: a node kind, or "call"
+  ValueChange values = ValueChange::none;
+
+  // One value of the old setting as a value of the new one. An invalid value is returned unchanged.
+  std::string converted(std::string_view value) const;
+};
+
+std::span<const Rename> renames();
+// Null if `old_name` is not an old name of this kind and owner.
+const Rename* find_rename(NameKind kind, std::string_view old_name, std::string_view owner = {});
+
+// `name` itself unless it is an old name of this kind. Metrics include time_to_EVENT. Not for settings.
+std::string current_name(NameKind kind, std::string_view name);
+
+struct Replacement {
+  std::string_view name;  // one of the candidates
+  std::string note;       // "'copies' was renamed to 'replication_factor'"
+};
+// Both parts are empty unless `name` is the old name of a candidate. A setting may be given by its last key.
+Replacement replacement_among(std::string_view name, const std::vector<std::string_view>& candidates);
+// The notes for all meanings of an old name, or an empty text.
+std::string renaming_note(std::string_view name);
+
+// If `written` starts with an old spelling of the current `name`, its length; otherwise 0.
+std::size_t old_spelling_length(std::string_view name, std::string_view written);
+
+}  // namespace orrery::migration

@@ -1,0 +1,141 @@
+#include "scenario/migration/scenario_step.h"
+
+#include <algorithm>
+#include <span>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "kit/metric_guards.h"
+#include "scenario/document/yaml_nodes.h"
+#include "text/quoted.h"
+
+namespace orrery::migration {
+
+namespace {
+
+// Whether the path starts with these keys, where "*" is any key.
+bool path_starts_with(const YamlPath& path, std::initializer_list<std::string_view> keys) {
+  return path.size() >= keys.size() &&
+         std::equal(keys.begin(), keys.end(), path.begin(),
+                    [](std::string_view key, const std::string& given) { return key == "*" || key == given; });
+}
+
+std::string keys_after(const YamlPath& path, std::size_t skipped) {
+  return fmt::to_string(fmt::join(std::span(path).subspan(std::min(skipped, path.size())), "."));
+}
+
+}  // namespace
+
+YamlNode* node_below(YamlNode& map, std::string_view key) {
+  YamlEntry* entry = map.find(key);
+  return entry != nullptr ? &entry->value : nullptr;
+}
+
+void for_each_below(YamlNode& map, std::string_view key, const std::function<void(YamlNode&)>& visit) {
+  YamlNode* node = node_below(map, key);
+  if (node == nullptr) return;
+  if (!node->is_list()) visit(*node);
+  std::ranges::for_each(node->items, visit);
+}
+
+YamlPath ScenarioStep::keys_of(std::string_view path, YamlPath above) {
+  for (const std::string_view key : unquoted_parts(path, ".")) above.push_back(without_double_quotes(key));
+  return above;
+}
+
+void ScenarioStep::learn(const YamlNode& scenario, std::string_view variant) {
+  if (const YamlNode* system = child(scenario, "system")) learn_change({"system"}, *system);
+  for (const YamlNode* one : items_at(scenario, "variants"))
+    if (const YamlNode* set = child(*one, "set"); set != nullptr && text_at(*one, "id") == variant)
+      for (const YamlEntry& change : set->entries) learn_change(keys_of(change.key), change.value);
+}
+
+void ScenarioStep::learn_change(const YamlPath& path, const YamlNode& value) {
+  if (!path_starts_with(path, {"system"})) return;
+  if (path.size() == 3 && path[2] == "kind") kinds_[path[1]] = value.text;
+  if (path.size() < 3)
+    for (const YamlEntry& entry : value.entries) learn_change(keys_of(entry.key, path), entry.value);
+}
+
+const Rename* ScenarioStep::renamed_setting(const YamlPath& path) const {
+  const auto find = [&](std::size_t skipped, std::string_view owner) {
+    return find_rename(NameKind::setting, keys_after(path, skipped), owner);
+  };
+  if (path_starts_with(path, {"call_defaults"})) return find(1, "call");
+  if (path_starts_with(path, {"system", "*", "calls"})) return find(4, "call");
+  if (path_starts_with(path, {"faults", "*", "set", "calls"})) return find(5, "call");
+  const auto kind = path_starts_with(path, {"system", "*"}) ? kinds_.find(path[1]) : kinds_.end();
+  return kind != kinds_.end() ? find(2, kind->second) : nullptr;
+}
+
+WordChanges ScenarioStep::changes_in_path(std::string_view text, YamlPath above) const {
+  const YamlPath path = keys_of(text, std::move(above));
+  const Rename* rename =
+      path.size() == 3 && path[0] == "faults" ? find_rename(NameKind::fault, path[2]) : renamed_setting(path);
+  if (rename == nullptr) return {};
+  return {{unquoted_parts(text, ".").back(), std::string(rename->name.substr(rename->name.rfind('.') + 1))}};
+}
+
+WordChanges ScenarioStep::changes_in_text(const YamlPath& path, std::string_view text) const {
+  if (const Rename* rename = renamed_setting(path)) return changes_in_value(*rename, text);
+  if (path_starts_with(path, {"system"}) && keys_after(path, 2) == kMetricGuardsSetting) return changes_in_guards(text);
+  if (path_starts_with(path, {"nemesis", "kinds"})) return changes_in_name(NameKind::fault, text);
+  if (path_starts_with(path, {"accept"})) return changes_in_harm(text);
+  if (path_starts_with(path, {"show", "slow_motion"})) return changes_in_name(NameKind::event, text);
+  if (path_starts_with(path, {"show", "claim"})) return changes_in_words(text);
+  WordChanges changes;
+  if (path_starts_with(path, {"result"}))
+    for (const std::string_view figure : placeholders_of(text)) append(changes, changes_in_words(figure));
+  return changes;
+}
+
+void ScenarioStep::migrate_value(const YamlPath& path, YamlNode& node) {
+  learn_change(path, node);
+  if (path_starts_with(path, {"expect"}) && !node.is_list()) return migrate_condition(node);
+  if (path_starts_with(path, {"knobs"}) && !node.is_list()) return migrate_knob(node);
+  if (node.is_text()) respelling_->change_text(node, changes_in_text(path, node.text));
+  for (YamlNode& item : node.items) migrate_value(keys_of("item", path), item);
+  migrate_entries(path, node);
+}
+
+void ScenarioStep::migrate_entries(const YamlPath& path, YamlNode& map) {
+  for (YamlEntry& entry : map.entries) {
+    const YamlPath inner = keys_of(entry.key, path);
+    if (respelling_->change_key(map, entry, changes_in_path(entry.key, path))) migrate_value(inner, entry.value);
+  }
+}
+
+void ScenarioStep::migrate_changes(YamlNode& set) {
+  for (const YamlEntry& entry : set.entries) learn_change(keys_of(entry.key), entry.value);
+  migrate_entries({}, set);
+}
+
+void ScenarioStep::migrate_knob(YamlNode& knob) {
+  YamlNode* path = node_below(knob, "path");
+  if (path == nullptr) return;
+  const YamlPath keys = keys_of(path->text);
+  for (const char* key : {"values", "range"})
+    for_each_below(knob, key, [&](YamlNode& value) { ScenarioStep(*this).migrate_value(keys, value); });
+  respelling_->change_text(*path, changes_in_path(path->text));
+}
+
+void ScenarioStep::migrate_condition(YamlNode& condition) {
+  if (condition.is_text()) respelling_->change_text(condition, changes_in_words(condition.text));
+  for (const auto& [key, kind] : {std::pair("invariants", NameKind::invariant), std::pair("metric", NameKind::metric),
+                                  std::pair("event", NameKind::event)})
+    if (YamlNode* name = node_below(condition, key)) respelling_->change_text(*name, changes_in_name(kind, name->text));
+}
+
+void ScenarioStep::migrate_scenario(YamlNode& root) {
+  // A knob may name a group that only a variant has.
+  const std::vector<const YamlNode*> variants = items_at(root, "variants");
+  for (const YamlNode* variant : variants) learn(root, text_at(*variant, "id"));
+  learn(root);
+  for (YamlEntry& entry : root.entries) migrate_value({entry.key}, entry.value);
+  for_each_below(root, "variants", [&](YamlNode& variant) {
+    if (YamlNode* set = node_below(variant, "set")) ScenarioStep(*this).migrate_changes(*set);
+  });
+}
+
+}  // namespace orrery::migration

@@ -1,0 +1,53 @@
+// Migrates the parts of a scenario, wherever they stand: in its file, in an override, or in another kind of file.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "scenario/migration/names_in_words.h"
+
+namespace orrery::migration {
+
+// Null if the map lacks the key.
+YamlNode* node_below(YamlNode& map, std::string_view key);
+// Visits the items of the list at this key, or its single value.
+void for_each_below(YamlNode& map, std::string_view key, const std::function<void(YamlNode&)>& visit);
+
+// The meaning of a setting depends on the kind of its group, so a step learns the kinds from all that it migrates.
+// Use a copy for changes that apply to only some runs, such as those of a variant.
+class ScenarioStep {
+ public:
+  explicit ScenarioStep(Respelling& respelling) : respelling_(&respelling) {}
+
+  // Learns the kinds of a scenario in either format, with this variant.
+  void learn(const YamlNode& scenario, std::string_view variant = {});
+  void learn_change(const YamlPath& path, const YamlNode& value);
+
+  // A whole scenario, except for its version.
+  void migrate_scenario(YamlNode& root);
+  // The value at a path of format 1. For a list, the path may also lead to one item.
+  void migrate_value(const YamlPath& path, YamlNode& node);
+  // A map from paths to values.
+  void migrate_changes(YamlNode& set);
+  // A map with a `path`, and `values` or a `range` for it.
+  void migrate_knob(YamlNode& knob);
+  // An expectation, a target or a goal, as a map or in words.
+  void migrate_condition(YamlNode& condition);
+
+  // Null unless the path of format 1 ends in a renamed setting.
+  const Rename* renamed_setting(const YamlPath& path) const;
+  // `text` is a path, or the last keys of one that starts with `above`.
+  WordChanges changes_in_path(std::string_view text, YamlPath above = {}) const;
+  static YamlPath keys_of(std::string_view path, YamlPath above = {});
+
+ private:
+  void migrate_entries(const YamlPath& path, YamlNode& map);
+  WordChanges changes_in_text(const YamlPath& path, std::string_view text) const;
+
+  Respelling* respelling_;
+  std::map<std::string, std::string, std::less<>> kinds_;  // by group
+};
+
+}  // namespace orrery::migration
