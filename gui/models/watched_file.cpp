@@ -6,6 +6,7 @@
 
 #include "models/qt_text.h"
 #include "scenario/document/text_file.h"
+#include "scenario/migration/migration.h"
 
 namespace orrery::gui {
 
@@ -19,7 +20,7 @@ WatchedFile::WatchedFile(QString path, const QString& text) : path_(std::move(pa
 
 bool WatchedFile::poll() {
   if (!QFileInfo(path_).isFile()) return false;
-  const QString now = withLineFeeds(qt(read_text_file(path_.toStdString()).value_or("")));
+  const QString now = withLineFeeds(qt(migration::editable_text(read_text_file(path_.toStdString()).value_or(""))));
   if (std::exchange(lastRead_, now) != now || now.isEmpty()) return false;
   return std::exchange(text_, now) != now;
 }

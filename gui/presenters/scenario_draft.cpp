@@ -11,6 +11,7 @@
 #include "models/save_file.h"
 #include "scenario/document/text_file.h"
 #include "scenario/library.h"
+#include "scenario/migration/migration.h"
 
 namespace orrery::gui {
 
@@ -45,6 +46,11 @@ DraftCheck checkText(const ScenarioText& text, const LoadOptions& options) {
 
 // "a\r\nb" -> "a\nb": in an editor every line ends alike.
 QString withoutCarriageReturns(QString text) { return text.replace(QLatin1String("\r\n"), QLatin1String("\n")); }
+
+// A file of format 1 with old names is opened as its upgraded text.
+QString asOpened(const std::string& text) {
+  return withoutCarriageReturns(QString::fromStdString(migration::editable_text(text)));
+}
 
 // Also of a text with mistakes.
 QString titleOf(const QString& text) {
@@ -86,12 +92,12 @@ bool ScenarioDraft::isOfLibrary() const {
 bool ScenarioDraft::hasChangedOnDisk() const {
   if (!QFileInfo::exists(fileName())) return false;
   const auto now = read_text_file(place_.path);
-  return !now || withoutCarriageReturns(QString::fromStdString(*now)) != onDisk_;
+  return !now || asOpened(*now) != asOpened(onDisk_.toStdString());
 }
 
 bool ScenarioDraft::followFile() {
   const auto now = read_text_file(place_.path);
-  const bool isSame = now && withoutCarriageReturns(QString::fromStdString(*now)) == text_;
+  const bool isSame = now && asOpened(*now) == asOpened(text_.toStdString());
   if (isSame) onDisk_ = text_;
   return isSame;
 }

@@ -106,6 +106,11 @@ TEST_CASE("a draft is of the library or of one's own, and a file keeps its line 
   CHECK(test::textOf(path) == "orrery: 1\r\nrun_for: 1s\r\n");
   CHECK_FALSE(windows.hasChangedOnDisk());
   CHECK(windows.saveTo("/nowhere/at/all.yaml").contains("/nowhere/at/all.yaml"));
+
+  ScenarioDraft old(path, QString("orrery: 1\nexpect: [nothing-lost holds]\n"));
+  CHECK(old.saveTo(path).isEmpty());
+  CHECK_FALSE(old.hasChangedOnDisk());
+  CHECK_FALSE(ScenarioDraft(path, QString("orrery: 2\nexpect: [no-lost-writes holds]\n")).hasChangedOnDisk());
 }
 
 }  // namespace

@@ -16,6 +16,7 @@
 #include "models/variant_edit.h"
 #include "presenters/branches.h"
 #include "presenters/explanation.h"
+#include "scenario/migration/migration.h"
 #include "screens/words.h"
 #include "text/quoted.h"
 #include "views/common/actions.h"
@@ -80,7 +81,7 @@ QString sourceOfDocument(RunRoom& room) {
   if (room.child() == nullptr || !order.draft.isEmpty() || room.child()->order().draft.isEmpty())
     return room.scenarioText();
   const auto file = read_scenario_text(order.scenario.toStdString());
-  return file ? qt(file->text) : room.scenarioText();
+  return file ? qt(migration::editable_text(file->text)) : room.scenarioText();
 }
 
 std::string withFixedSeed(const QString& text) { return withSeed(text.toStdString(), 0).value_or(text.toStdString()); }

@@ -17,6 +17,7 @@
 #include "output/digest.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
+#include "scenario/migration/migration.h"
 #include "teaching/lesson/highlight.h"
 #include "teaching/lesson/stop_text.h"
 #include "views/common/look.h"
@@ -133,7 +134,7 @@ tl::expected<QString, QString> AddMomentDialog::nameScenario() {
   const auto isUnchanged = [this](const std::string& name) {
     const auto current = read_scenario_text(name);
     // A lesson edits a changed example as the window does.
-    return current && (current->text == head_.source ||
+    return current && (migration::editable_text(current->text) == head_.source ||
                        withOriginalSetAside(*current, {head_.variant, head_.overrides}) == head_.source);
   };
   const QFileInfo own(qt(head_.path));

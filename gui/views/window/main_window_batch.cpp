@@ -12,6 +12,7 @@
 #include "models/qt_text.h"
 #include "presenters/branches.h"
 #include "presenters/program_choices.h"
+#include "scenario/migration/migration.h"
 #include "views/build/stage_builder.h"
 #include "views/challenge/challenge_room.h"
 #include "views/common/failure_note.h"
@@ -142,7 +143,7 @@ void MainWindow::openWithOverrides(const Scenario& stored) {
   if (!text) return showFailure(qt(text.error()));
   const auto file = read_scenario_text(stored.name);
   openDraft({qt(stored.name), qt(experiment::variant_to_run(stored)), qt(stored.source), qt(*text),
-             !file || file->text != stored.source});
+             !file || migration::editable_text(file->text) != stored.source});
 }
 
 // Nothing here discards results: it only changes the page.

@@ -5,6 +5,7 @@
 
 #include "presenters/branches.h"
 #include "presenters/program_choices.h"
+#include "scenario/migration/migration.h"
 #include "views/build/edit_column.h"
 #include "views/build/sketch_page.h"
 #include "views/build/stage_builder.h"
@@ -87,7 +88,7 @@ void MainWindow::openDraft(const KeptDraft& draft) {
 bool MainWindow::openToMend(const RunOrder& order) {
   const auto read = read_scenario_text(order.scenario.toStdString());
   if (!read) return false;
-  const QString source = QString::fromStdString(read->text);
+  const QString source = QString::fromStdString(migration::editable_text(read->text));
   openDraft({order.scenario, order.variant, source, order.draft.isEmpty() ? source : order.draft});
   if (sketch_ != nullptr) desk_->setTextShown(true);
   return sketch_ != nullptr;

@@ -2,6 +2,7 @@
 #include "models/qt_text.h"
 #include "presenters/branches.h"
 #include "scenario/loader.h"
+#include "scenario/migration/migration.h"
 #include "screens/words.h"
 #include "views/challenge/challenge_room.h"
 #include "views/editor/editor_desk.h"
@@ -34,7 +35,7 @@ void MainWindow::restoreScenario(KeptDraft draft) {
   draft.isCopy = draft.isCopy || !file;
   if (draft.isCopy) return openDraft(draft);
   // The version becomes an edit of what the file holds now.
-  draft.source = qt(file->text);
+  draft.source = qt(migration::editable_text(file->text));
   const LoadOptions options{draft.variant.toStdString(), {}};
   const auto original = load_scenario_text(*file, options),
              changed = load_scenario_text(scenario_text_as(draft.text.toStdString(), subject), options);
