@@ -8,6 +8,7 @@
 #include <QSettings>
 
 #include "models/qt_text.h"
+#include "scenario/migration/stored_names.h"
 #include "screens/words.h"
 #include "teaching/challenge/screen.h"
 #include "teaching/exercise/revision.h"
@@ -57,8 +58,11 @@ void recoverBestText(const challenge::Challenge& task, const QStringList& texts,
 // The releases identified the stages by the digest of the whole file. Their `graded` is the design in flow style.
 void migrateGrades(QSettings& settings, const challenge::Challenge& task) {
   ChallengeWork work = workIn(settings, task);
+  const auto released = migration::released_digests(exercise::stages_digest(task));
   const auto stagesOf = [&](const char* key) {
-    return settings.value(key).toString() == workDigest(task.source) ? stagesDigest(task) : QString();
+    const QString stored = settings.value(key).toString();
+    const bool isShipped = std::ranges::count(released, stored.toStdString()) > 0;
+    return isShipped || stored == workDigest(task.source) ? stagesDigest(task) : QString();
   };
   work.gradedStages = stagesOf("source");
   work.best.stages = stagesOf("bestSource");

@@ -6,9 +6,21 @@
 #include "presenters/child_run.h"
 #include "presenters/program_choices.h"
 #include "run_file/run_file.h"
+#include "run_file/sqlite.h"
 #include "run_file/versions.h"
 
 namespace orrery::gui {
+
+namespace {
+
+bool hasCurrentFingerprint(const std::string& path, const std::string& fingerprint) try {
+  const auto file = run_file::RunFile::open(path);
+  return file && run_file::current_fingerprint(*file) == fingerprint;
+} catch (const SqliteError&) {
+  return false;
+}
+
+}  // namespace
 
 ReproductionCheck::ReproductionCheck(const QString& program, const QString& runFile,
                                      const std::function<void()>& onMismatch)
@@ -26,12 +38,12 @@ ReproductionCheck::ReproductionCheck(const QString& program, const QString& runF
     return;
   }
 
-  const auto compare = [this, onMismatch, stored = file->fingerprint(),
+  const auto compare = [this, onMismatch, path = runFile.toStdString(), stored = file->fingerprint(),
                         version = file->head().version](const ChildCommand::Result& run) {
     const QJsonDocument result = QJsonDocument::fromJson(run.output);
     const std::string fingerprint = result[u"runs"][0][u"fingerprint"].toString().toStdString();
     // If the scenario cannot be run, the branch fails with its own error.
-    if (fingerprint.empty() || fingerprint == stored) return;
+    if (fingerprint.empty() || fingerprint == stored || hasCurrentFingerprint(path, fingerprint)) return;
     warning_ = QObject::tr("%1. A changed run may differ from the stored run even before the change.")
                    .arg(QString::fromStdString(run_file::not_reproduced_text(version, stored)));
     onMismatch();

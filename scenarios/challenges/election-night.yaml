@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: 11137a7da7b2d1bb of 967d603a7eccc13a  # keeps the digest that stored grades cite
 title: Election night
 minutes: 25
 brief: |

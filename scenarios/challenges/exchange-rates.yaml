@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: fb82d6c37ba5629c of 6af286cc746bbdd7  # keeps the digest that stored grades cite
 title: Exchange rates
 minutes: 12
 brief: |

@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: c58e16f80b2b9400 of 2b2d8e1eea8bea73  # keeps the digest that stored grades cite
 title: Flu season
 minutes: 25
 brief: |

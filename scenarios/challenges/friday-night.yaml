@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: ae44a47510bc92c4 of 053183bb6220fd38  # keeps the digest that stored grades cite
 title: Friday night
 minutes: 40
 brief: |

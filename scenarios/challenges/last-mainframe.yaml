@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: d38ca10f1e4e7d16 of cad7845a09f2c010  # keeps the digest that stored grades cite
 title: The last mainframe
 minutes: 180
 brief: |

@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: 0c5c3315390e2f10 of cac9a19f9e3a1ea3  # keeps the digest that stored grades cite
 title: Lunch rush
 minutes: 2
 brief: |

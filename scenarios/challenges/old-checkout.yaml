@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: 551239f5b6884fe4 of 75a279e6e18089ed  # keeps the digest that stored grades cite
 title: The checkout that nobody can change
 minutes: 15
 brief: |

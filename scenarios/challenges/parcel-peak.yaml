@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: 7740627e08f10852 of 57ca0f267f0e0999  # keeps the digest that stored grades cite
 title: Parcel peak
 minutes: 60
 brief: |

@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: 985d31bff1b356b1 of 4b53612708c4ae8a  # keeps the digest that stored grades cite
 title: Payday
 minutes: 90
 brief: |

@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: 19eb5d959d27561d of c90549487baa92bf  # keeps the digest that stored grades cite
 title: Sold out
 minutes: 15
 brief: |

@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: 452881731164339b of 9bfa18fc3a419a14  # keeps the digest that stored grades cite
 title: The auditor calls
 minutes: 25
 brief: |

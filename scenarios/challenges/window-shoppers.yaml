@@ -1,4 +1,5 @@
 orrery-challenge: 2
+x-copy: 3087d0b0b5865221 of d29318df560d643a  # keeps the digest that stored grades cite
 title: Window shoppers
 minutes: 20
 brief: |

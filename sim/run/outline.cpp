@@ -283,14 +283,9 @@ OutlineQueries::OutlineQueries(const Scenario& scenario, const Outline& outline,
     const Metric* metric = find_metric(topic.subject);
     return metric != nullptr && metric->is_final;
   };
-  // Released results have these metrics in the row of the whole run, so scripts may look for them there.
-  const auto is_in_whole = [&](const Expectation& topic) {
-    constexpr std::string_view kReleased[] = {"money_in_transit", "orders_unshipped", "filtered_messages"};
-    return is_final(topic) || std::ranges::count(kReleased, topic.subject) > 0;
-  };
   std::vector<Phase> phases = main_phases_of(scenario, times);
   // How things stand at the end is no figure of one phase.
-  const bool has_whole = phases.size() > 1 && std::ranges::any_of(outline.topics, is_in_whole);
+  const bool has_whole = phases.size() > 1 && std::ranges::any_of(outline.topics, is_final);
   if (has_whole) phases.push_back({std::string(kWholeRun), {{}, phases.back().window.end}});
   for (const Phase& phase : phases) {
     AskedPhase& asked = phases_.emplace_back();
@@ -298,7 +293,7 @@ OutlineQueries::OutlineQueries(const Scenario& scenario, const Outline& outline,
     const bool is_whole = &phase == &phases.back();
     for (const Expectation& topic : outline.topics) {
       asked.topics.push_back(ask(scenario, topic, phase.window));
-      if (has_whole && (is_whole ? !is_in_whole(topic) : is_final(topic))) asked.topics.back().query.reset();
+      if (has_whole && is_whole != is_final(topic)) asked.topics.back().query.reset();
     }
   }
 }

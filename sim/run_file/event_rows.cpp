@@ -127,7 +127,7 @@ Record EventRows::read_record(const EventCells& cells) const {
   record.b = is_message ? within(b, 0, kMaxSize, "its size") : any_integer(b);
   record.c = known == RecordKind::state ? within(c, 0, static_cast<std::int64_t>(ValueType::boolean), "its value type")
                                         : any_integer(c);
-  return record;
+  return renames_.empty() ? record : renames_.renamed(record);
 }
 
 Event EventRows::read_event(const EventCells& cells) const try {
@@ -235,6 +235,8 @@ void EventRows::fill_cache() const try {
 }
 
 void EventRows::add_place(std::int64_t id, std::int64_t kind, std::int64_t name, std::int64_t node) const {
+  if (const auto known = renames_.empty() ? std::nullopt : kind_of(kind))
+    name = static_cast<std::int64_t>(renames_.renamed(*known, static_cast<NameId>(name)));
   const Places::key_type key{kind, name, node};
   const auto hash =
       static_cast<std::uint32_t>(name) + 31 * static_cast<std::uint32_t>(node) + 7 * static_cast<std::uint32_t>(kind);

@@ -12,6 +12,7 @@
 
 #include "run_file/blocks.h"
 #include "run_file/event_cache.h"
+#include "run_file/older_names.h"
 #include "run_file/run_file.h"
 #include "run_file/statements.h"
 
@@ -23,8 +24,9 @@ std::int64_t number_of(RecordId event);
 class EventRows {
  public:
   // The arguments must outlive this. `info` has no nodes until the run has begun.
-  EventRows(Statements& statements, const RunInfo& info, const std::unordered_set<NameId>& names)
-      : statements_(statements), info_(info), names_(names) {}
+  EventRows(Statements& statements, const RunInfo& info, const std::unordered_set<NameId>& names,
+            const RecordRenames& renames)
+      : statements_(statements), info_(info), names_(names), renames_(renames) {}
   // For a packed file, before anything is read.
   void read_from_blocks() { blocks_.emplace(statements_); }
   std::int64_t find_last_stored() const;
@@ -68,6 +70,7 @@ class EventRows {
   Statements& statements_;
   const RunInfo& info_;
   const std::unordered_set<NameId>& names_;
+  const RecordRenames& renames_;
   bool is_final_ = false;
   Instant latest_;  // no row has a later time
   std::int64_t last_ = 0;

@@ -24,6 +24,8 @@
 #include "run_file/statements.h"
 #include "run_file/target_file.h"
 #include "run_file/versions.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/migration/stored_names.h"
 #include "scenario/stored_text.h"
 #include "text/json.h"
 #include "text/safe_text.h"
@@ -139,7 +141,7 @@ class RunFile::Impl {
     head_.seed = static_cast<std::uint64_t>(meta_number(statements_, "seed"));
     for (const auto& item : meta_json(statements_, "overrides"))
       head_.overrides.emplace_back(item.at(0).get<std::string>(), item.at(1).get<std::string>());
-    if (head_.version != program_version()) head_.source = stored_text(head_.source, {head_.variant, head_.overrides});
+    migrate_head();
     for (const auto& item : meta_json(statements_, "patterns")) head_.patterns.push_back(item.get<std::string>());
     meta_json_text(statements_, "result");  // checked here, so that result() need not fail
     info_.names = &names_;
@@ -186,6 +188,23 @@ class RunFile::Impl {
     return spans_;
   }
 
+  std::vector<Note> read_notes(Statement& rows) const {
+    std::vector<Note> notes;
+    while (rows.step()) {
+      const std::string_view text = rows.text(4);
+      const bool is_output = text.starts_with(kPrinted) || text.starts_with(kProgramError);
+      notes.push_back({events_.event_from(rows, 0, "the event of a note"),
+                       events_.time_from(rows, 1, "the time of a note"), std::string(rows.text(2)),
+                       tone_from(rows.text(3)).value_or(Tone::plain),
+                       is_output ? std::string(text) : current_sentence(text), is_output});
+    }
+    return notes;
+  }
+
+  std::string current_sentence(std::string_view text) const {
+    return older_scenario_ ? migration::migrated_sentence(text) : std::string(text);
+  }
+
   std::string path_;
   bool is_replacement_;
   std::shared_ptr<const int> lock_;
@@ -195,7 +214,9 @@ class RunFile::Impl {
   RunInfo info_;
   NameTable names_;
   std::unordered_set<NameId> name_ids_;
-  EventRows events_{statements_, info_, name_ids_};
+  std::optional<YamlNode> older_scenario_;  // set if the file has the names of format 1
+  RecordRenames renames_;
+  EventRows events_{statements_, info_, name_ids_, renames_};
   SpanReader spans_{statements_, info_};
   bool has_call_log_ = false, are_spans_current_ = false;
   RecordId last_{};
@@ -207,6 +228,21 @@ class RunFile::Impl {
  private:
   // Whether a writer lives: it holds the lock of the file as long as it does.
   bool is_locked() const { return !lock_ || is_being_written(*lock_); }
+
+  void migrate_head() {
+    if (auto root = parse_map(head_.source); root && migration::is_format_1(*root)) {
+      head_.source = migration::migrated_text(head_.source).value_or(head_.source);
+      head_.overrides = migration::migrated_overrides(*root, head_.overrides, head_.variant);
+      if (head_.version != program_version()) older_scenario_ = std::move(root);
+    }
+    if (head_.version != program_version()) head_.source = stored_text(head_.source, {head_.variant, head_.overrides});
+  }
+
+  void add_current_names(std::string_view stored) {
+    for (const migration::NameKind kind : {migration::NameKind::event, migration::NameKind::fault})
+      if (const std::string current = migration::current_name(kind, stored); current != stored)
+        renames_.add(kind, stored, names_.intern_text(current).text());
+  }
 
   void load_nodes() {
     info_.seed = head_.seed;
@@ -234,6 +270,7 @@ class RunFile::Impl {
       if (name_id(rows->text(1)) != id)
         throw SqliteError::damage(fmt::format("the name {} does not match its id", in_quotes(rows->text(1))));
       names_.intern_text(rows->text(1));
+      if (older_scenario_) add_current_names(rows->text(1));
     }
   }
 
@@ -320,7 +357,9 @@ std::optional<RunResult> RunFile::result() const {
   if (!json.is_object()) return std::nullopt;
   // Format 1 lacks these lists.
   for (const char* key : {"told", "topics"}) json.emplace(key, nlohmann::ordered_json::array());
+  if (impl_->older_scenario_) migrate_result(*impl_->older_scenario_, json);
   if (auto result = result_from_json(json)) impl_->result_ = *std::move(result);
+  if (impl_->result_ && impl_->older_scenario_) impl_->result_->overrides = head().overrides;
   return impl_->result_;
 }
 
@@ -372,31 +411,17 @@ std::vector<Span> RunFile::spans_of(std::int64_t request) const { return impl_->
 
 std::int64_t RunFile::note_count() const { return impl_->database_.number("SELECT count(*) FROM notes"); }
 
-namespace {
-
-std::vector<Note> read_notes(Statement& rows, const EventRows& events) {
-  std::vector<Note> notes;
-  while (rows.step())
-    notes.push_back({events.event_from(rows, 0, "the event of a note"), events.time_from(rows, 1, "the time of a note"),
-                     std::string(rows.text(2)), tone_from(rows.text(3)).value_or(Tone::plain),
-                     std::string(rows.text(4))});
-  for (Note& note : notes) note.is_output = note.text.starts_with(kPrinted) || note.text.starts_with(kProgramError);
-  return notes;
-}
-
-}  // namespace
-
 std::vector<Note> RunFile::notes(RecordId first, RecordId last) const {
   auto rows = impl_->statements_.lend(
       "SELECT event, time, who, tone, text FROM notes WHERE event BETWEEN ? AND ? ORDER BY event, id");
   rows->bind(1, number_of(first)).bind(2, number_of(last));
-  return read_notes(*rows, impl_->events_);
+  return impl_->read_notes(*rows);
 }
 
 std::vector<Note> RunFile::all_notes(std::size_t limit) const {
   auto rows = impl_->statements_.lend("SELECT event, time, who, tone, text FROM notes ORDER BY id LIMIT ?");
   rows->bind(1, static_cast<std::int64_t>(limit));
-  return read_notes(*rows, impl_->events_);
+  return impl_->read_notes(*rows);
 }
 
 std::vector<Operation> RunFile::operations(RecordId first, RecordId last) const {
@@ -428,8 +453,9 @@ std::vector<StoredViolation> RunFile::violations() const {
   auto rows = impl_->statements_.lend("SELECT event, time, invariant, node, text FROM violations ORDER BY event, id");
   while (rows->step())
     violations.push_back({impl_->events_.event_from(*rows, 0, "the event of a violation"),
-                          impl_->events_.time_from(*rows, 1, "the time of a violation"), std::string(rows->text(2)),
-                          std::string(rows->text(3)), std::string(rows->text(4))});
+                          impl_->events_.time_from(*rows, 1, "the time of a violation"),
+                          migration::current_name(migration::NameKind::invariant, rows->text(2)),
+                          std::string(rows->text(3)), impl_->current_sentence(rows->text(4))});
   return violations;
 }
 

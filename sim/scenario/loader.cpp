@@ -251,7 +251,6 @@ class Loader {
       put(root, kCallDefaults, empty_map());
     if (variant != nullptr) apply_variant(load, root, *variant);
     for (const Override& one : overrides_) change_setting(load, root, one);
-    erase_removed_settings(load, root);
     if (variant != nullptr || !overrides_.empty()) drop_lost_knobs(root, file);
     translate_manifests(load, root);
     apply_call_defaults(load, root);
@@ -282,7 +281,6 @@ class Loader {
 
   static void change_setting(LoadContext& load, YamlNode& root, const Override& change) {
     translate_manifests(load, root);  // the messages are about the file as it is written
-    if (refuse_removed_path(load, root, change.path, change.path_place)) return;
     const auto setting = find_setting(root, change.path, &change.value);
     if (setting) {
       apply_setting(root, *setting, change.value);

@@ -13,10 +13,11 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 RELEASED = Path(__file__).resolve().parent / "released"
-# The number that each release prints, oldest first.
-VERSIONS = {"b23dc4a": "0.1.0", "f0f4e28": "0.1.0", "8cae1942": "0.2.0", "574100d4": "0.3.0", "9165588a": "0.4.0",
-            "d752f762": "0.4.0", "6fd3858f": "0.5.0"}
-RELEASES = tuple(VERSIONS)
+LAST_RELEASE = "6fd3858f"
+# The names of format 1 that the samples have.
+OLD_NAMES = (r"\b(all-shown|hand-outs|nothing-lost|none-left-out|sound-entities|view-is-fold|bury-stream|buried"
+             r"|lined_up|handed_out|handled[_ ]again|changes[_ ]shown|[Uu]tilisation|remembers:|\.remembers"
+             r"|delivery\.retries)")
 WINDOW = os.environ.get("ORRERY_WINDOW")
 VERDICTS = (0, 1, 4)
 
@@ -79,10 +80,7 @@ class ProgramTest(unittest.TestCase):
                 if member.isfile():
                     self.write(f"{target}/{member.name}", archive.extractfile(member).read())
 
-    def unpack_scenarios(self, release):
-        self.unpack_archive(f"scenarios.{release}", release)
-        scenarios = self.folder / release / "scenarios"
-        for file in scenarios.glob("*/learned-deadline.yaml"):  # the changelog's step for `extension`
-            file.write_text(file.read_text().replace("extension: deadline", "extension_max: 1s")
-                            .replace("extension: learned", "extension_max: 10min"))
-        return scenarios
+    def unpack_scenarios(self):
+        """Returns the folder `scenarios` of the last release. Beside it, `tests` has the solutions of its exercises."""
+        self.unpack_archive(f"scenarios.{LAST_RELEASE}", "released")
+        return self.folder / "released/scenarios"

@@ -18,7 +18,6 @@ GROUPS = {
     PRODUCER + "enable.idempotence: true, acks: 1": ["acks: all"],
     PRODUCER + "max.in.flight.requests.per.connection: 6": ["in flight"],
     PRODUCER + "idempotent: true, acks: 0, in_flight: 9, delivery.timeout.ms: 9": ["acks", "in flight", "(30.005s)"],
-    "kind: publisher, publishes_to: bus, retry_timing: equal, batch_until: linger": ["retry_timing", "batch_until"],
     ELECTED + "RetryPeriod: 9s }": ["1.2 times"],
     ELECTED + "LeaseDuration: 5s, renew_deadline: none }": [],
     PROXY + "like: nginx, fail_timeout: 1500ms": ["whole number"],

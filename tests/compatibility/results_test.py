@@ -3,7 +3,7 @@ import shlex
 import unittest
 
 import suite
-from harness import WINDOW, ProgramTest
+from harness import OLD_NAMES, WINDOW, ProgramTest
 
 SCENARIO = "leader-election/leader-crash"
 OLD = "old/results.sqlite"
@@ -33,7 +33,7 @@ class Results(ProgramTest):
     def test_a_batch_migrates_the_database_and_repeats_the_runs_of_the_release(self):
         before = self.released_rows()
         self.assertRegex(self.batch(self.text, "--seeds", "1..2", "--out", "old").stderr, "not reused.*f0f4e28")
-        self.assertEqual(self.sql(OLD, "PRAGMA user_version"), [(2,)])
+        self.assertEqual(self.sql(OLD, "PRAGMA user_version"), [(3,)])
         self.assertEqual(self.released_rows(), before)
         self.assertCountEqual(self.sql(OLD, "SELECT * FROM results WHERE level LIKE '% (#_)'"),
                               [(f"{level} (#{1 if level == '3' else 2})", *rest) for level, *rest in self.stored
@@ -175,11 +175,47 @@ class ResultsWithOlderNames(ProgramTest):
         printed = self.orrery("rerun", "old", "--level", "1s", "--seed", 1, codes=(1,)).stdout
         self.assertRegex(printed, rf"accept: \[failed requests at admin\](?s:.*){runs[0][4]}")
         self.write(name, text)
+        command = command.replace("remembers", "idempotency_ttl").replace("changes_shown", "changes_applied")
         done = self.orrery(*shlex.split(command)[1:], "--out=old")
         self.assertRegex(done.stderr, r"not reused.*0\.5\.0")
+        self.assertEqual(self.sql(OLD, 'SELECT DISTINCT measure, "system.shop.idempotency_ttl" FROM results'),
+                         [("changes_applied", "1s"), ("changes_applied", "1h")])
         self.assertEqual(self.sql(OLD, "SELECT * FROM runs WHERE level < 3"), runs)
         self.assertEqual(self.sql(OLD, "SELECT * FROM figures"),
                          figures + [(measure, level + 2, *rest) for measure, level, *rest in figures])
+
+
+class ResultsWithRenamedEvents(ProgramTest):
+    """The last build before format 2 wrote these. Their factor now counts one attempt more."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.unpack("results.renamed.e39ca324.sqlite", OLD)
+
+    def test_rerun_recognises_the_stored_run_under_its_former_fingerprint(self) -> None:
+        before = (self.folder / OLD).read_bytes()
+        (stored,), = self.sql(OLD, "SELECT fingerprint FROM runs WHERE level = 2 AND seed = 1")
+        again = self.json("rerun", "old", "--level", 2, "--seed", 1)
+        self.assertTrue(again["reproduced"])
+        self.assertEqual(again["runs"][0]["set"], {"system.store.delivery.max_attempts": "3"})
+        self.assertNotEqual(again["runs"][0]["fingerprint"], stored)
+        self.assertNotRegex(str(again), OLD_NAMES)
+        self.assertEqual((self.folder / OLD).read_bytes(), before)
+        self.sql(OLD, "UPDATE runs SET fingerprint = 'different'")
+        self.assertFalse(self.json("rerun", "old", "--level", 2, "--seed", 1)["reproduced"])
+
+    def test_a_batch_renames_all_that_is_stored(self) -> None:
+        figures, diagnoses = self.sql(OLD, "SELECT * FROM figures"), self.sql(OLD, "SELECT count(*) FROM diagnoses")
+        self.orrery("batch", "leader-election/first-election", "--seeds=1..1", "--part=1/2", "--out=old")
+        self.assertEqual(self.sql(OLD, "SELECT * FROM figures WHERE level < 3"), figures)
+        self.assertEqual(self.sql(OLD, "SELECT count(*) FROM diagnoses WHERE level < 3"), diagnoses)
+        for table in ("settings", "measures", "runs", "diagnoses", "level_factors", "batch", "results"):
+            self.assertNotRegex(str(self.sql(OLD, f"SELECT * FROM {table}")), OLD_NAMES)
+        path = "system.store.delivery.max_attempts"
+        self.assertEqual(self.sql(OLD, f'SELECT DISTINCT level, "{path}", "{path} [number]" FROM results '
+                                       "WHERE measure = 'reprocessed of mail'"), [("1", "2", 2), ("2", "3", 3)])
+        self.assertIn(f"--vary {path}=2,3 --measure 'reprocessed of mail'",
+                      self.sql(OLD, "SELECT command FROM batch")[0][0])
 
 
 class ResultsOfATuning(ProgramTest):

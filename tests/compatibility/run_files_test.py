@@ -1,18 +1,23 @@
 """Run files written by released versions open whole in every command and in the window."""
+import json
+import re
 import unittest
 
 import suite
-from harness import WINDOW, ProgramTest
+from harness import OLD_NAMES, WINDOW, ProgramTest
 
 RECORDS = {"first-election.v1.orrery": 130, "first-trip.v1.orrery": 819, "first-election.v2.orrery": 130,
            "wrong-balance.v2.orrery": 1047, "first-rebalance.8cae1942.orrery": 462,
            "first-migration.574100d4.orrery": 1646, "first-stale-read.9165588a.orrery": 501,
            "first-stale-read.packed.9165588a.orrery": 501, "first-replay.d752f762.orrery": 148,
            "first-replay.packed.d752f762.orrery": 148, "older-names.6fd3858f.orrery": 3876,
-           "older-names.packed.6fd3858f.orrery": 3876}
+           "older-names.packed.6fd3858f.orrery": 3876, "renamed.e39ca324.orrery": 273,
+           "renamed.packed.e39ca324.orrery": 273}
 # Slow start delays the chunks that this run copies.
 CORRECTED = {"first-rebalance.8cae1942.orrery"}
-SAMPLE = dict(suite.sample(RECORDS.items(), 5))
+SAMPLE = dict(suite.sample(RECORDS.items(), 4))
+# The last build before format 2 wrote these. Unlike the others, they have renamed events and a renamed fault.
+RENAMED = ("renamed.e39ca324.orrery", "renamed.packed.e39ca324.orrery")
 
 
 class RunFiles(ProgramTest):
@@ -28,8 +33,10 @@ class RunFiles(ProgramTest):
                 before = (self.folder / file).read_bytes()
                 events = self.json_lines("log", file, "--all", "--limit", 9999)
                 self.assertEqual([event["event"] for event in events], list(range(1, records + 1)))
-                self.assertEqual([(line["text"],) for line in self.json_lines("log", file, "--limit", 9999)],
-                                 self.sql(file, "SELECT text FROM notes ORDER BY event, id"))
+                notes = [line["text"] for line in self.json_lines("log", file, "--limit", 9999)]
+                self.assertEqual(notes, [text.replace("bury-stream", "delete-stream")
+                                         for text, in self.sql(file, "SELECT text FROM notes ORDER BY event, id")])
+                self.assertNotRegex(str(events), OLD_NAMES)
                 self.assertIn(f"#{records}", self.orrery("why", file, records).stdout)
                 state = self.json("state", file)
                 self.assertEqual(state["event"], records)
@@ -46,6 +53,8 @@ class RunFiles(ProgramTest):
                 self.assertEqual(len(text["jsonl"].splitlines()), records)
                 self.assertEqual(len(text["csv"].splitlines()), records + 1)
                 self.assertEqual([(text["edn"].count(":invoke"),)], self.sql(file, "SELECT count(*) FROM operations"))
+                for name, content in text.items():
+                    self.assertEqual(re.findall(OLD_NAMES, content), [], name)
                 for name in ("html", "shiviz", "perfetto"):
                     self.assertTrue(self.sql(file, "SELECT name FROM nodes")[0][0] in text[name], name)
 
@@ -53,6 +62,19 @@ class RunFiles(ProgramTest):
         self.assertIn("130 events", self.orrery("diff", "first-election.v1.orrery", "first-election.v2.orrery").stdout)
         self.assertIn("Metrics that differ",
                       self.orrery("diff", "first-trip.v1.orrery", "wrong-balance.v2.orrery", codes=(1,)).stdout)
+
+    def test_renamed_events_and_faults_are_found_under_their_current_names(self):
+        for file in RENAMED:
+            for name, count in (("message_delivered", 4), ("stream_deleted", 1)):
+                self.assertEqual(len(self.json_lines("log", file, "--all", "--name", name)), count)
+            self.assertIn("delete-stream", self.orrery("log", file, "--all", "--limit", 9999).stdout)
+        differences = self.orrery("diff", RENAMED[0], "older-names.6fd3858f.orrery", codes=(1,)).stdout
+        self.assertIn("Metrics that differ", differences)
+        self.assertNotRegex(differences, OLD_NAMES)
+
+    def test_a_run_with_renamed_events_is_repeated_for_its_traces(self):
+        self.sql(RENAMED[0], "DROP TABLE span_blocks")
+        self.assertEqual(self.orrery("export", RENAMED[0], "--to=otlp").stderr, "")
 
     def test_replay(self):
         aggregate, version = self.orrery("replay", "wrong-balance.v2.orrery").stdout.splitlines()[1].split()[:2]
@@ -64,8 +86,10 @@ class RunFiles(ProgramTest):
             with self.subTest(file):
                 meta = dict(self.sql(file, "SELECT key, value FROM meta"))
                 variant = ["--variant", meta["variant"]] if meta["variant"] else []
-                self.json("run", self.write("s.yaml", meta["source"]), *variant, f"--until={meta['end']}ns",
-                          "--trace", "new.orrery")
+                changes = [f"--set=system.store.delivery.max_attempts={int(retries) + 1}"
+                           for _, retries in json.loads(meta["overrides"])]
+                self.json("run", self.write("s.yaml", meta["source"]), *variant, *changes,
+                          f"--until={meta['end']}ns", "--trace", "new.orrery")
                 self.orrery("diff", file, "new.orrery", codes=(1 if file in CORRECTED else 0,))
                 if file in CORRECTED:
                     events = "SELECT node, name, peer FROM log WHERE kind = 'event' ORDER BY id"

@@ -1,58 +1,79 @@
-"""Users copy shipped scenarios, so the scenario and experiment files of every release keep working."""
-from pathlib import Path
+"""The files of format 1 that the last release shipped still load and run, also after `orrery upgrade`."""
+import re
+import shutil
 
 import suite
-from harness import RELEASED, RELEASES
-from upgrade_steps import UpgradeTest, add_idempotency_keys
+from harness import OLD_NAMES, RELEASED, ProgramTest
+
+HEAD = "orrery: 1\ntitle: Removed settings\nrun_for: 1s\nsystem:\n"
+REMOVED = HEAD + """\
+  shop: { kind: service, data: key-value, publishes_to: bus }
+  source: { kind: publisher, publishes_to: news, retry_timing: equal, batch_until: linger }
+  bus: { kind: broker }
+  view: { kind: read-model, subscribes_to: bus, projection: { holes: skip, time: 1ms } }  # stays
+  news: { kind: topic }
+  mail: { kind: subscriber, subscribes_to: news, ack_deadline: 4s, extension: deadline }
+  locks: { kind: etcd, random_phase: true }
+knobs:
+  - { path: system.locks.random_phase, label: Phase, values: [true, false] }
+variants:
+  - { id: fixed, title: Fixed, set: { system.view.projection.holes: remember } }
+  - { id: learned, title: Learned, set: { system.mail.extension: learned } }
+"""
 
 
-def fingerprints_in(path):
-    return {name: rest for name, *rest in map(str.split, path.read_text().splitlines()) if name != "#"}
+class Scenarios(ProgramTest):
+    def fingerprints(self, file):
+        return [run["fingerprint"] for run in self.json("run", file, "--until=1s")["runs"]]
 
-
-class Scenarios(UpgradeTest):
-    @suite.slow
     @suite.sampled
-    def test_every_released_file_is_valid(self):
-        counts = {"b23dc4a": 50, "f0f4e28": 158, "8cae1942": 194, "574100d4": 197, "9165588a": 199, "d752f762": 211,
-                  "6fd3858f": 211}
-        for release in suite.sample(RELEASES, len(RELEASES)):
-            files = sorted(file for file in self.unpack_scenarios(release).glob("*/*.yaml")
-                           if file.parent.name not in ("challenges", "lessons"))
-            done = self.orrery("validate", *files)
-            self.assertEqual(done.stdout.count(": valid"), counts[release])
-            # A session that ends with its connection publishes the will at once, so this knob never had an effect.
-            remarks = [line for line in done.stderr.splitlines() if not line.startswith(" ")]
-            known = [line for line in remarks if "will_delay" in line
-                     and ("last-will.yaml" in line or line.startswith("'will_delay' has no effect"))]
-            self.assertEqual(remarks, known)
-
-    def test_every_released_folder_is_run(self):
-        registered = (RELEASED.parent / "CMakeLists.txt").read_text().replace(")", " ").split()
-        for release in RELEASES:
-            for folder in filter(Path.is_dir, self.unpack_scenarios(release).iterdir()):
-                self.assertIn(folder.name, registered)
-
-    @suite.slow
-    @suite.sampled
-    def test_files_with_renamed_settings_give_the_released_fingerprints(self):
-        scenarios = self.unpack_scenarios("f0f4e28")
-        expected = fingerprints_in(RELEASED / "fingerprints.f0f4e28.txt")
-        expected |= fingerprints_in(RELEASED.parent / "corrected_fingerprints.txt")
-        for name, fingerprints in suite.sample(expected.items(), 16):
+    def test_each_scenario_gives_the_same_runs_before_and_after_an_upgrade(self):
+        released = self.unpack_scenarios()
+        upgraded = shutil.copytree(released, self.folder / "upgraded")
+        names = sorted(file.relative_to(released) for file in released.glob("*/*.yaml")
+                       if file.parent.name not in ("challenges", "lessons"))
+        self.assertEqual(len(names), 211)
+        names = suite.sample(names, 30)
+        self.orrery("upgrade", *(upgraded / name for name in names))
+        experiments = [name for name in names if name.name.endswith(".experiment.yaml")]
+        for name in names:
             with self.subTest(name):
-                add_idempotency_keys(scenarios / f"{name}.yaml")
-                runs = self.json("run", scenarios / f"{name}.yaml")["runs"]
-                self.assertEqual([run["fingerprint"] for run in runs], fingerprints)
+                self.assertRegex((upgraded / name).read_text(), r"(?m)^(orrery|experiment): 2$")
+                if name in experiments:
+                    self.orrery("validate", released / name, upgraded / name)
+                else:
+                    self.assertEqual(self.fingerprints(released / name), self.fingerprints(upgraded / name))
 
-    @suite.long
-    def test_versioned_row(self):
-        backoff = self.unpack_scenarios("b23dc4a") / "experiments/backoff.yaml"
-        self.check_passes_after_upgrade(backoff)
-        self.orrery("run", backoff, "--variant", "full", "--trace", "run.orrery")
-        counts = dict(self.sql("run.orrery", "SELECT name, count(*) FROM log WHERE kind = 'event' GROUP BY name"))
-        self.assertGreaterEqual(counts["write_conflicted"], 49)
-        self.assertEqual(counts["write_conflicted"], counts["retried"])
+    @suite.slow
+    @suite.swept
+    def test_each_lesson_is_valid_and_each_exercise_passes_its_solution(self):
+        released = self.unpack_scenarios()
+        self.orrery("validate", released / "lessons/leader-election.yaml")
+        for exercise in suite.sample(sorted(released.glob("exercises/*/exercise.yaml")), 9, turn=1):
+            name = exercise.parent.name.replace("-", "_")
+            solution = released.parent / "tests" / (
+                "course_project/solution" if name == "sharded_store" else f"exercises/solutions/{name}.py")
+            stage = re.search(r"id: ([\w-]+)", exercise.read_text())[1]
+            self.orrery("grade", exercise.parent, solution, "--no-sandbox", "--stage", stage)
+
+    def test_the_samples_of_older_names_run_and_print_none_of_them(self):
+        for name in ("older-names.6fd3858f.yaml", "backoff.b23dc4a.yaml"):
+            self.assertNotRegex(str(self.json("run", RELEASED / name, "--until=2s")), OLD_NAMES)
+
+    def test_the_migration_drops_the_settings_that_format_2_refuses(self):
+        runs = self.fingerprints(self.write("s.yaml", REMOVED))
+        self.orrery("upgrade", "s.yaml")
+        text = (self.folder / "s.yaml").read_text()
+        self.assertNotRegex(text, "retry_timing|batch_until|random_phase|holes|gaps|extension:|knobs")
+        for kept in ("extension_max: 4s", "system.mail.extension_max: none", "{ time: 1ms } }  # stays"):
+            self.assertIn(kept, text)
+        self.assertEqual(self.fingerprints("s.yaml"), runs)
+        for old, new, error in (("kind: etcd", "kind: etcd, random_phase: true", "random_phase"),
+                                ("time: 1ms", "gaps: skip", "have no gaps"),
+                                ("variants:", "expect: [{ metric: lag, stat: max, of: view, at_most: 1 }]\nvariants:",
+                                 "'view' has none")):
+            self.write("new.yaml", text.replace(old, new))
+            self.assertIn(error, self.orrery("validate", "new.yaml", codes=(2,)).stderr)
 
 
 if __name__ == "__main__":

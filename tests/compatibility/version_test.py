@@ -2,7 +2,10 @@
 import re
 import unittest
 
-from harness import RELEASED, ROOT, VERSIONS, ProgramTest
+from harness import LAST_RELEASE, ROOT, ProgramTest
+
+# The number and the commit of each release, oldest first.
+RELEASES = re.findall(r"(?m)^\| [\w ]*?(\d+\.\d+\.\d+) \| (\w+) \| \[", (ROOT / "CHANGELOG.md").read_text())
 
 
 def ordered(number: str) -> tuple[int, ...]:
@@ -14,7 +17,7 @@ class Version(ProgramTest):
         return self.version().split()[0]
 
     def test_the_number_is_later_than_that_of_every_release(self) -> None:
-        self.assertGreater(ordered(self.number()), max(map(ordered, VERSIONS.values())))
+        self.assertGreater(ordered(self.number()), max(ordered(number) for number, _ in RELEASES))
 
     def test_the_python_package_has_the_same_number(self) -> None:
         project = (ROOT / "sim/python/pyproject.toml").read_text()
@@ -23,13 +26,8 @@ class Version(ProgramTest):
     def test_the_changelog_begins_with_this_number(self) -> None:
         self.assertEqual(re.search(r"(?m)^## (\d.*)", (ROOT / "CHANGELOG.md").read_text())[1], self.number())
 
-    def test_the_changelog_lists_every_release_with_its_number(self) -> None:
-        changelog = (ROOT / "CHANGELOG.md").read_text()
-        self.assertEqual(re.findall(r"(?m)^\| [\w ]*?(\d+\.\d+\.\d+) \| (\w+) \| \[", changelog),
-                         [(number, release) for release, number in VERSIONS.items()])
-
-    def test_the_harness_names_every_stored_release(self) -> None:
-        self.assertCountEqual([file.name.split(".")[1] for file in RELEASED.glob("scenarios.*.tar.gz")], list(VERSIONS))
+    def test_the_stored_scenarios_are_those_of_the_last_release(self) -> None:
+        self.assertEqual(RELEASES[-1][1], LAST_RELEASE)
 
 
 if __name__ == "__main__":

@@ -8,7 +8,7 @@ import time
 from pathlib import Path
 
 import suite
-from harness import RELEASED, RELEASES
+from harness import RELEASED
 from small_exercise import ONE_STAGE, SCENARIO, OneStageTest, proxy
 
 GOOD, BAD = proxy(), "def ("
@@ -175,26 +175,12 @@ class Releases(RecordTest):
             listed = self.orrery("describe", exercise).stdout.partition("\nStages")[2]
             return re.findall(r"(?ms)^  (\S+) .*?\((\d+)\s+points", listed)
 
-        seen = set()
-        for release in RELEASES[RELEASES.index("574100d4"):]:
-            files = list(self.unpack_scenarios(release).glob("exercises/*/exercise.yaml"))
-            self.assertGreaterEqual(len(files), 9)
-            for file in files:
-                if file.read_bytes() in seen:
-                    continue
-                seen.add(file.read_bytes())
-                released = stages(file.parent)
-                self.assertEqual(sum(int(points) for _, points in released), 100)
-                self.assertEqual(stages(f"exercises/{file.parent.name}"), released)
-
-    def test_the_manual_names_each_stage_that_is_newer_than_the_first_exercises(self) -> None:
-        manual = (Path(__file__).resolve().parents[2] / "CHANGELOG.md").read_text()
-        first, fixed = (self.unpack_scenarios(release) for release in ("8cae1942", "574100d4"))
-        for file in first.glob("exercises/*/exercise.yaml"):
-            later = (fixed / file.relative_to(first)).read_text()
-            for stage, points in re.findall(r"id: ([\w-]+),.*points: (\d+)", later):
-                if f"id: {stage}," not in file.read_text():
-                    self.assertRegex(manual, rf"\| `{file.parent.name}` \|.*`{stage}` {points}\b")
+        files = list(self.unpack_scenarios().glob("exercises/*/exercise.yaml"))
+        self.assertGreaterEqual(len(files), 9)
+        for file in files:
+            released = stages(file.parent)
+            self.assertEqual(sum(int(points) for _, points in released), 100)
+            self.assertEqual(stages(f"exercises/{file.parent.name}"), released)
 
     def test_a_released_folder_keeps_its_rows_columns_and_files(self) -> None:
         subprocess.run(["tar", "-xf", RELEASED / "grades.574100d4.tar.gz"], cwd=self.folder, check=True)
@@ -209,11 +195,10 @@ class Releases(RecordTest):
     def test_a_folder_with_digests_takes_a_submission_that_has_a_released_skeleton(self) -> None:
         subprocess.run(["tar", "-xf", RELEASED / "grades.9165588a.tar.gz"], cwd=self.folder, check=True)
         old, files = self.csv("grades/grades.csv"), set(self.folder.glob("grades/**/*"))
-        released = self.unpack_scenarios("574100d4")
+        released = self.unpack_scenarios()
         self.write("class/c/solution.py", (released / "exercises/cqrs/skeleton.py").read_text())
         self.write("class/c/mine.py", (released.parent / "tests/exercises/solutions/cqrs.py").read_text())
-        exercise = self.unpack_scenarios("9165588a") / "exercises/cqrs"
-        self.orrery("grade", exercise, "class/c", "--no-sandbox", "--out=grades")
+        self.orrery("grade", released / "exercises/cqrs", "class/c", "--no-sandbox", "--out=grades")
         *kept, new = self.csv("grades/grades.csv")
         self.assertEqual((new["points"], new["exercise_digest"]), ("100", old[0]["exercise_digest"]))
         for before, after in zip(old, [*kept, *self.csv("grades/earlier-grades.csv")], strict=True):

@@ -205,7 +205,7 @@ class LessonFile(ProgramTest):
 
     def test_the_manual_names_every_key_of_the_schema(self):
         schema = json.loads(self.orrery("schema", "lesson").stdout)
-        sections = schema["$defs"].values()
+        sections = [schema, *schema["$defs"].values()]
         keys = {key for section in sections for key in section.get("properties", ())}
         self.assertIn("stop", keys)
         self.assertEqual({key for key in keys if not re.search(rf"`{key}[`:]|\b{key}:", MANUAL.read_text())}, set())

@@ -5,7 +5,7 @@ import tarfile
 
 import suite
 import yaml
-from harness import RELEASED, RELEASES, ROOT, ProgramTest
+from harness import LAST_RELEASE, RELEASED, ROOT, ProgramTest
 from screen_checks import future_dates, unseen_figures
 
 SEEDS = (1, 2)
@@ -65,7 +65,7 @@ class ShippedLessons(ProgramTest):
         self.assertEqual(future_dates(step), ["at 3 s"])
 
     def test_a_released_link_leads_to_the_same_step(self):
-        with tarfile.open(RELEASED / f"scenarios.{RELEASES[-1]}.tar.gz") as archive:
+        with tarfile.open(RELEASED / f"scenarios.{LAST_RELEASE}.tar.gz") as archive:
             released = {file.name.split("/")[-1]: step_titles(archive.extractfile(file))
                         for file in archive if re.fullmatch(r"scenarios/lessons/[^/]+\.yaml", file.name)}
         self.assertIn("autoscaling.yaml", released)

@@ -22,7 +22,7 @@ ROOT = Path(__file__).resolve().parents[2]
 TABLE = Path(__file__).with_name("setting_witnesses.txt")
 IS_SEARCH = sys.argv[1:] == ["--search"]
 REFUSED = "refused: "
-# Released files may have these, so they get a warning instead of an error.
+# A kind has these from a table that it shares, and refuses them.
 NEVER_USED = {("controller", "bytes_per_key"): "scenarios/publish-subscribe/fail-over.yaml",
               ("replica-shard", "catch_up_rounds"): "scenarios/sharding/replica-sets.yaml"}
 GENERAL = {"kind", "label", "count", "on", "beside", "per_host", "calls", "handles", "deployment", "left_out"}

@@ -322,7 +322,6 @@ TEST_CASE("a product's setting that is wrong or would be ignored is an error at 
            {"kind: etcd, like: etcd-3.4, election-timeout: 900, election_timeout: 1s..2s", "also sets"},
            {"kind: etcd, like: redis", "etcd-3.4"},
            {"kind: etcd, like: etcd-3.5, auto-compaction-retention: 1h", "is not modelled"},
-           {"kind: etcd, random_phase: true", "no longer a setting"},
            {"kind: database, count: 2, like: patroni, failsafe_mode: true", "is not modelled"},
            {kProducer + "linger.ms: 1m", "ambiguous"},
            {kProducer + "linger.ms: unlimited", "expected a duration"},

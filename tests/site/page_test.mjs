@@ -294,7 +294,7 @@ test("a link's text stays text, runs no program, and has limits", async t => {
     [linkTo(SERVICE).slice(0, -30), /damaged or cut off/],
     [linkTo(SERVICE) + "&node=a.py", /'node' is none of/],
     [linkTo(SERVICE) + "&seed=-1", /expected a seed/],
-    [linkTo(SERVICE) + "&run=00000000", /run differs/],
+    [linkTo(SERVICE) + "&run=00000000", /run has another fingerprint/],
     ["#scenario=leader-election/first-electon", /first-election/],
     [linkTo("orrery: 1\ntitle: P\nrun_for: 1s\nsystem:\n  a: { kind: program }\n"), /Line 5.*runs no programs/],
   ]) {

@@ -1,4 +1,5 @@
 orrery-exercise: 2
+x-copy: 92b61df820ee0b18 of beb6b6727260df7b  # keeps the digest that stored grades cite
 title: Write a circuit breaker
 group: proxy
 stages:

@@ -1,4 +1,5 @@
 orrery-exercise: 2
+x-copy: 7c501fe965f79c1a of b69ee1f5d8a05a18  # keeps the digest that stored grades cite
 title: "Course project: write a replicated, sharded store"
 groups: { router: router.py, controller: controller.py, store-a: server.py, store-b: server.py, store-c: server.py }
 stages:

@@ -166,7 +166,6 @@ nlohmann::ordered_json group_json(const VariantReport& variant, const FailureGro
   nlohmann::ordered_json json{{"variant", variant.variant},
                               {"kind", kind_text(group.failure.kind)},
                               {"name", group.failure.name},
-                              {"expected", false},  // a released key: what is expected is no failure
                               {"runs", group.runs},
                               {"first_seed", group.first_seed},
                               {"text", failure.text},

@@ -15,6 +15,7 @@
 #include "run/launch.h"
 #include "run/programs.h"
 #include "run_file/closing.h"
+#include "run_file/versions.h"
 
 namespace orrery::cli {
 namespace {
@@ -84,21 +85,23 @@ class TraceExport {
     if (!scenario) return from_events(file, "its scenario does not load here");
     if (file.fingerprint().empty()) return from_events(file, "its file is incomplete");
     if (!unbound_group_error(*scenario).empty()) return from_events(file, "its programs need --node");
-    const auto result = launch([&] { return repeat(file, *scenario); });
+    const std::string fingerprint = run_file::current_fingerprint(file);
+    const auto result = launch([&] { return repeat(file, *scenario, fingerprint); });
     if (!result) return report_export_error(result.error());
-    if (result->fingerprint == file.fingerprint()) return ExitCode::held;
+    if (result->fingerprint == fingerprint) return ExitCode::held;
     return from_events(file, "its scenario now gives other events");
   }
 
  private:
   // Writes the traces only if it is the same run.
-  tl::expected<RunResult, std::string> repeat(const run_file::RunFile& file, const Scenario& scenario) {
+  tl::expected<RunResult, std::string> repeat(const run_file::RunFile& file, const Scenario& scenario,
+                                              const std::string& fingerprint) {
     RepetitionLimit limit(file.last());
     RunRequest request{.seed = file.head().seed, .until = {}, .sinks = {&limit}, .measures = false};
     if (file.reached() < Instant::at(scenario.run_for)) request.until = file.reached();
     RunResult ran = traces::run_with_spans(scenario, request, spans_).value_or(RunResult());
-    if (ran.fingerprint != file.fingerprint()) return ran;
-    return write(ran.fingerprint, ran.end).map([&] { return ran; });
+    if (ran.fingerprint != fingerprint) return ran;
+    return write(file.fingerprint(), ran.end).map([&] { return ran; });
   }
 
   ExitCode from_file(const run_file::RunFile& file) {

@@ -30,6 +30,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/library.h"
+#include "scenario/migration/stored_names.h"
 #include "teaching/challenge/solutions.h"
 #include "teaching/course/catalog.h"
 #include "teaching/course/course_file.h"
@@ -257,8 +258,10 @@ class Content {
     std::string stages;
     for (const exercise::Stage& stage : one.stages) stages += (stages.empty() ? "" : " · ") + stage.title;
     const auto& taught = one.stages.front().scenario.patterns;
+    const std::string digest = required(exercise::stages_digest(one));
     return {{"name", name},
-            {"stagesDigest", required(exercise::stages_digest(one))},
+            {"stagesDigest", digest},
+            {"releasedDigests", migration::released_digests(digest)},
             {"title", one.title},
             {"summary", stages},
             {"pattern", taught.empty() ? "" : taught.front()},
@@ -270,8 +273,10 @@ class Content {
   Json add(const challenge::Challenge& one, std::size_t index) {
     const std::string& name = names.item(index);
     files.add_challenge(one, name);
+    const std::string digest = exercise::stages_digest(one);
     return {{"name", name},
-            {"stagesDigest", exercise::stages_digest(one)},
+            {"stagesDigest", digest},
+            {"releasedDigests", migration::released_digests(digest)},
             {"title", one.title},
             {"summary", first_sentence(one.brief)},
             {"pattern", ""},

@@ -17,6 +17,7 @@
 #include "commands/run/run_plan.h"
 #include "commands/run/seed_runs.h"
 #include "core/value_text.h"
+#include "input/installation.h"
 #include "kit/program_binding.h"
 #include "output/interrupt.h"
 #include "run/badge.h"
@@ -266,6 +267,19 @@ nlohmann::ordered_json comparisons_json(const std::vector<ExpectationFinding>& c
   return list;
 }
 
+bool reproduces_stored_run(const RunPlan& plan, const RunResult& result) {
+  const RunOptions& options = plan.options;
+  if (result.fingerprint == options.fingerprint) return true;
+  if (options.recorded_by == program_version() ||
+      run_file::former_fingerprint(plan.scenarios.front(), plan.request) != options.fingerprint)
+    return false;
+  complain(fmt::format("note: this is the stored run. Orrery {} had other names for its events, and so recorded the "
+                       "fingerprint {}",
+                       in_quotes(options.recorded_by), options.fingerprint),
+           "rerun");
+  return true;
+}
+
 }  // namespace
 
 tl::expected<RunPlan, std::string> plan_run(const RunOptions& options) {
@@ -323,7 +337,6 @@ nlohmann::ordered_json results_json(const RunPlan& plan, const Outline& outline,
       {"runs", std::move(runs)},
       {"comparisons", comparisons_json(comparisons)}};
   if (const std::string line = HarmNames(results).accept_line(); !line.empty()) json["accept_line"] = line;
-  if (!options.fingerprint.empty()) json["reproduced"] = results.front().fingerprint == options.fingerprint;
   return json;
 }
 
@@ -388,18 +401,22 @@ ExitCode run_plan(const RunPlan& plan, RunObserver* observer) {
     code = worse(code, exit_code(found.finding.verdict));
     if (!options.json) found.claim = outline.faults.claim(found.claim);
   }
-  if (options.json)
-    print_json(results_json(plan, outline, results, comparisons));
-  else if (options.metrics)
+  const bool is_reproduced = options.fingerprint.empty() || reproduces_stored_run(plan, results.front());
+  if (options.json) {
+    nlohmann::ordered_json json = results_json(plan, outline, results, comparisons);
+    if (!options.fingerprint.empty()) json["reproduced"] = is_reproduced;
+    print_json(json);
+  } else if (options.metrics) {
     print((several ? comparison_text(results, comparisons, paint, run_page(options)) : "") + run_files);
-  else if (options.quiet ||
-           std::ranges::any_of(results, [](const RunResult& one) { return one.program_failure.has_value(); }))
+  } else if (options.quiet ||
+             std::ranges::any_of(results, [](const RunResult& one) { return one.program_failure.has_value(); })) {
     print(short_end_text(results, comparisons, paint, run_page(options)) + run_files);
-  else
+  } else {
     print(result_text(options, plan, outline, results, comparisons, paint) + run_files);
+  }
   for (const RunResult& result : results)
     if (!result.run_file_error.empty()) complain(result.run_file_error, "run");
-  if (options.fingerprint.empty() || results.front().fingerprint == options.fingerprint) return code;
+  if (is_reproduced) return code;
   complain(run_file::not_reproduced_text(options.recorded_by, options.fingerprint), "rerun");
   return worse(code, ExitCode::failed);
 }

@@ -7,10 +7,18 @@
 #include "output/output_file.h"
 #include "scenario/document/text_file.h"
 #include "scenario/migration/migration.h"
+#include "teaching/catalog.h"
 
 namespace orrery::cli {
 
 namespace {
+
+bool is_frozen(const std::filesystem::path& file) {
+  std::error_code error;
+  for (auto path = std::filesystem::absolute(file, error); path.has_relative_path(); path = path.parent_path())
+    if (std::filesystem::exists(path.parent_path() / teaching::kFrozenFile, error)) return true;
+  return false;
+}
 
 // Returns whether the file has changed. The error is one or more whole lines.
 tl::expected<bool, std::string> upgrade_file(const std::string& file) {
@@ -27,6 +35,10 @@ tl::expected<bool, std::string> upgrade_file(const std::string& file) {
   if (migration::is_current(*root)) return false;
   if (!migration::is_format_1(*root))
     return refused(root->place, "this is no scenario, experiment, lesson, exercise or challenge of format 1 or 2");
+  if (is_frozen(file))
+    return refused({}, fmt::format("a frozen exercise must not change, and it opens as it is; to upgrade it anyway, "
+                                   "remove its {}",
+                                   teaching::kFrozenFile));
   const EditedText upgraded = migration::migrated_text(*text, std::filesystem::path(file).parent_path().string());
   if (!upgraded) return refused({}, upgraded.error());
   if (const auto written = output::write_file(file, *upgraded); !written) return refused({}, written.error());

@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 #include <sqlite3.h>
 
+#include "experiment/storage/older_results.h"
 #include "experiment/storage/stored_batch.h"
 #include "run_file/versions.h"
+#include "text/replace.h"
 
 namespace orrery::experiment {
 
@@ -162,9 +164,14 @@ void check_contents(Database& database, std::int64_t format) {
     if (database.number(fmt::format("SELECT 1 FROM {}", rows)) != 0) throw SqliteError::damage(problem);
 }
 
-void migrate_from_format_1(Database& database, const fs::path& folder) {
-  database.execute(fmt::format("BEGIN; PRAGMA user_version = {};{}", kVersion, kFormat2Schema));
-  infer_batch(database, folder);
+// Format 3 has the tables of format 2.
+void migrate(Database& database, std::int64_t format, const fs::path& folder) {
+  database.execute(fmt::format("BEGIN; PRAGMA user_version = {}", kVersion));
+  if (format == 1) {
+    database.execute(std::string(kFormat2Schema));
+    infer_batch(database, folder);
+  }
+  migrate_names(database);
   database.execute("COMMIT");
 }
 
@@ -186,10 +193,9 @@ bool has_table(const Database& database, std::string_view name) {
 }
 
 void edit_view(Database& database, std::string_view view, std::string_view part, std::string_view replacement) {
-  std::string sql =
+  const std::string sql =
       database.text(fmt::format("SELECT sql FROM sqlite_master WHERE type = 'view' AND name = '{}'", view));
-  if (const std::size_t at = sql.find(part); at != std::string::npos)
-    database.execute(fmt::format("DROP VIEW {}; {}", view, sql.replace(at, part.size(), replacement)));
+  if (sql.contains(part)) database.execute(fmt::format("DROP VIEW {}; {}", view, replaced_all(sql, part, replacement)));
 }
 
 void extend_schema(Database& database) {
@@ -209,7 +215,7 @@ void prepare_results(Database& database, const fs::path& folder) {
   }
   const std::int64_t format = check_format(database);
   check_contents(database, format);
-  if (format == 1) migrate_from_format_1(database, folder);
+  if (format < kVersion) migrate(database, format, folder);
 }
 
 ResultsReader::ResultsReader(const fs::path& results) : database(open_existing(results)) {
@@ -220,7 +226,7 @@ ResultsReader::ResultsReader(const fs::path& results) : database(open_existing(r
   if (!copy) throw SqliteError(copy.error(), 0);
   copy_database(database, *copy);
   database = Database(*copy, Database::Mode::create);
-  migrate_from_format_1(database, results_file(results).parent_path());
+  migrate(database, format, results_file(results).parent_path());
 }
 
 void copy_database(const Database& from, const fs::path& to) {

@@ -1,4 +1,4 @@
-// The format of results.sqlite: its schema, the migration from format 1, and the checks of a file before it is used.
+// The format of results.sqlite: its schema, the migration of older formats, and the checks of a file before it is used.
 // Everything here throws SqliteError.
 #pragma once
 
@@ -15,14 +15,14 @@
 namespace orrery::experiment {
 
 // The version of the format, which is SQLite's user_version.
-inline constexpr std::int32_t kVersion = 2;
+inline constexpr std::int32_t kVersion = 3;
 
 // Creates the schema in an empty database; checks and migrates any other.
 void prepare_results(Database& database, const std::filesystem::path& folder);
 // Adds the tables, columns and views that files of this format from earlier releases lack.
 void extend_schema(Database& database);
 bool has_table(const Database& database, std::string_view name);
-// Replaces a part of the view's definition, if it has that part.
+// Replaces a part of the view's definition, wherever it has that part.
 void edit_view(Database& database, std::string_view view, std::string_view part, std::string_view replacement);
 
 // A checked database in the current format. The file is not changed: an older format is migrated in a copy.

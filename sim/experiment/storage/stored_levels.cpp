@@ -16,8 +16,6 @@ namespace orrery::experiment {
 
 namespace {
 
-using Overrides = std::vector<std::pair<std::string, std::string>>;
-
 // Length prefixes keep the concatenation unambiguous.
 void append_field(std::string& text, std::string_view field) { text += fmt::format("{}:{}", field.size(), field); }
 
@@ -29,14 +27,6 @@ std::string settings_digest(std::string_view variant, const Overrides& overrides
     append_field(text, value);
   }
   return output::digest_of(text);
-}
-
-Overrides read_overrides(const Database& database, std::int64_t level) {
-  Statement rows(database, "SELECT path, value FROM settings WHERE level = ? ORDER BY position");
-  rows.bind(1, level);
-  Overrides overrides;
-  while (rows.step()) overrides.emplace_back(rows.text(0), rows.text(1));
-  return overrides;
 }
 
 }  // namespace
@@ -138,7 +128,7 @@ std::int64_t StoredLevels::add(const Level& level, const LevelKey& key) {
   const std::int64_t scenario = scenario_number(level.scenario);
   const std::int64_t number = database_.number("SELECT ifnull(max(level), 0) + 1 FROM levels");
   // A user who deletes a level by hand may leave its rows behind; the new level must not inherit them.
-  for (const char* table : {"settings", "runs", "versions", "level_keys", "inputs"})
+  for (const char* table : {"runs", "versions", "level_keys", "inputs"})
     database_.execute(fmt::format("DELETE FROM {} WHERE level = {}", table, number));
   database_.execute(
       fmt::format("DELETE FROM figures WHERE measure IN (SELECT measure FROM measures) AND level = {}", number));
@@ -148,10 +138,7 @@ std::int64_t StoredLevels::add(const Level& level, const LevelKey& key) {
   Statement key_row(database_, "INSERT INTO level_keys VALUES (?,?,?,?,?)");
   key_row.bind(1, number).bind(2, key.digest).bind(3, key.definition).bind(4, program_identity());
   key_row.bind(5, std::int64_t{key.is_judged}).run();
-  Statement setting(database_, "INSERT INTO settings VALUES (?,?,?,?)");
-  std::int64_t position = 0;
-  for (const auto& [path, value] : level.scenario.overrides)
-    setting.bind(1, number).bind(2, ++position).bind(3, path).bind(4, value).run();
+  write_overrides(database_, number, level.scenario.overrides);
   Statement has_file(database_, "SELECT 1 FROM files WHERE digest = ?");
   Statement file(database_, "INSERT INTO files VALUES (?, CAST(? AS BLOB))");
   Statement use(database_, "INSERT INTO inputs VALUES (?,?,?,?)");
@@ -169,6 +156,22 @@ std::int64_t StoredLevels::add(const Level& level, const LevelKey& key) {
 void StoredLevels::update_scenario(std::int64_t number, const Scenario& scenario) {
   const std::int64_t row = scenario_number(scenario);
   Statement(database_, "UPDATE levels SET scenario = ? WHERE level = ?").bind(1, row).bind(2, number).run();
+}
+
+Overrides read_overrides(const Database& database, std::int64_t level) {
+  Statement rows(database, "SELECT path, value FROM settings WHERE level = ? ORDER BY position");
+  rows.bind(1, level);
+  Overrides overrides;
+  while (rows.step()) overrides.emplace_back(rows.text(0), rows.text(1));
+  return overrides;
+}
+
+void write_overrides(Database& database, std::int64_t level, const Overrides& overrides) {
+  database.execute(fmt::format("DELETE FROM settings WHERE level = {}", level));
+  Statement setting(database, "INSERT INTO settings VALUES (?,?,?,?)");
+  std::int64_t position = 0;
+  for (const auto& [path, value] : overrides)
+    setting.bind(1, level).bind(2, ++position).bind(3, path).bind(4, value).run();
 }
 
 void read_scenario(const Database& database, std::int64_t level, Scenario& scenario) {

@@ -56,6 +56,10 @@ class StoredLevels {
   std::map<std::pair<std::string, std::string>, std::int64_t> scenarios_;  // by name and text
 };
 
+using Overrides = std::vector<std::pair<std::string, std::string>>;
+Overrides read_overrides(const Database& database, std::int64_t level);
+void write_overrides(Database& database, std::int64_t level, const Overrides& overrides);
+
 // Sets the scenario's name, source, variant and overrides.
 void read_scenario(const Database& database, std::int64_t level, Scenario& scenario);
 

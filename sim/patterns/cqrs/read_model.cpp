@@ -140,12 +140,10 @@ std::string ReadModel::contradiction(const ParameterValues& values) {
   return Service::contradiction(values);
 }
 
-// Released scenarios may set projection.gaps for a Kafka topic, where it has no effect.
 std::string ReadModel::misfit(const GroupSpec& group) {
   const ParameterValues& values = group.values;
   const GroupSpec& source = *event_source(values);
-  const bool may_have_gaps =
-      (has_outbox_table(source) && !has_replication_slots(source)) || (is_broker(*source.kind) && can_replay(source));
+  const bool may_have_gaps = has_outbox_table(source) && !has_replication_slots(source);
   for (const std::string_view path : {"projection.gaps", "projection.gap_timeout", "projection.gap_clock"})
     if (!may_have_gaps && values.has(path) && values.text(path) != values.declared().find(path)->default_text)
       return fmt::format("{}: the changes of '{}' have no gaps; remove the setting", path, source.name);

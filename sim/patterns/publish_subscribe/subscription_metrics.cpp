@@ -210,7 +210,7 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
   }
 
   DeliveryAccount account_;
-  bool is_measured_ = true;
+  bool is_measured_ = true;  // false if a stored scenario asks about nodes that process no messages
   Count handled_{window()}, handled_again_{window()}, out_of_order_{window()}, filtered_{window()};
   Samples delivery_time_{window()}, lag_{window()}, lag_time_{window()}, rebalance_time_{window()},
       abandoned_time_{window()};
@@ -221,16 +221,13 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
   Periods unowned_{window()};
 };
 
-// Released scenarios may ask for these metrics of a read model.
-bool subscribes(const NodeKind& kind) { return processes_messages(kind) || is_view(kind); }
-
 }  // namespace
 
 bool processes_messages(const NodeKind& kind) {
   return std::ranges::any_of(kind.events, [](const DomainEvent& event) { return event.id() == kMessageBegun.id(); });
 }
 
-constinit const MetricFamily subscription_metrics{"messages to process", subscribes, kOfSubscriptions,
+constinit const MetricFamily subscription_metrics{"messages to process", processes_messages, kOfSubscriptions,
                                                   make_measure<SubscriptionMeasure>};
 
 }  // namespace orrery

@@ -17,6 +17,7 @@
 #include "scenario/expectations/multiple.h"
 #include "scenario/expectations/warm_up.h"
 #include "scenario/language/everyday_names.h"
+#include "scenario/language/stored_settings.h"
 #include "services/deployment/deployment_events.h"
 #include "services/metrics/data_report.h"
 #include "services/metrics/fault_delays.h"
@@ -233,7 +234,7 @@ class ExpectationReader {
     std::vector<std::string_view> feeding;
     for (const NodeKind& kind : node_kinds())
       if (family_of(metric).concerns(kind)) feeding.push_back(kind.name);
-    load_.reporter.error(subject_place("metric"),
+    refuse_unless_stored(load_, subject_place("metric"),
                          fmt::format("the metric '{}' needs nodes with {}: {} has none", metric.name,
                                      family_of(metric).of, out_.of ? in_quotes(out_.of->text()) : "this system"),
                          feeding.empty() ? "no node kind provides this metric"

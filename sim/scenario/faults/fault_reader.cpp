@@ -394,7 +394,7 @@ void FaultReader::check_life_cycle() {
                     in_quotes(target->text())));
 }
 
-// Released files contain such faults and must keep running, so this is no error.
+// This is no error, because a variant, a design or a search can change the targets. The run is then undecided.
 void FaultReader::warn_if_unaffected() {
   std::vector<const ReadGroup*> groups;
   if (const auto* link = std::get_if<LinkSelector>(&fault_.target)) {

@@ -534,13 +534,11 @@ std::string experiment_schema_text() {
                        {std::string(language::target.name), std::move(target)}});
 }
 
-// Released schemas have the top section under `$defs` too.
 std::string schema_text(language::Format format) {
   const language::Section& top = *format.front();
   Json defs = Json::object();
-  for (const language::Section* section : format)
-    defs[std::string(section->name)] = section == &top ? top_schema(top) : object_schema(*section);
-  return whole_schema(top, reference(top.name), std::move(defs));
+  for (const language::Section* section : format.subspan(1)) defs[std::string(section->name)] = object_schema(*section);
+  return whole_schema(top, top_schema(top), std::move(defs));
 }
 
 }  // namespace orrery

@@ -14,9 +14,4 @@ inline constexpr std::string_view kStoredNote = "this is accepted only in a scen
 // An error, or a warning with kStoredNote. After a warning, the caller goes on with the value as it is given.
 void refuse_unless_stored(LoadContext& load, Place place, std::string text, std::string note = {});
 
-// Refuses the path of a variant or an override if it names a removed setting, and returns whether it does.
-bool refuse_removed_path(LoadContext& load, const YamlNode& root, std::string_view path, Place place);
-// Refuses and erases the removed settings of all groups, and their knobs.
-void erase_removed_settings(LoadContext& load, YamlNode& root);
-
 }  // namespace orrery

@@ -9,6 +9,7 @@
 #include "scenario/language/language.h"
 #include "scenario/library.h"
 #include "scenario/migration/other_files.h"
+#include "scenario/migration/removed_settings.h"
 #include "scenario/migration/scenario_step.h"
 
 namespace orrery::migration {
@@ -94,11 +95,13 @@ std::vector<Override> migrated_overrides(const YamlNode& scenario, std::vector<O
     if (const std::string after = override_text(node); after != before) value = after;
     path = with_changes(path, step.changes_in_path(path));
   }
+  drop_removed_overrides(scenario, given);
   return given;
 }
 
 Override migrated_override(const YamlNode& scenario, Override given) {
-  return migrated_overrides(scenario, {std::move(given)}).front();
+  const std::vector<Override> migrated = migrated_overrides(scenario, {given});
+  return migrated.empty() ? std::move(given) : migrated.front();
 }
 
 void migrate_part(const YamlNode& scenario, std::string_view path, YamlNode& node) {

@@ -8,6 +8,7 @@
 
 #include "kit/metric_guards.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/migration/removed_settings.h"
 #include "text/quoted.h"
 
 namespace orrery::migration {
@@ -136,6 +137,7 @@ void ScenarioStep::migrate_scenario(YamlNode& root) {
   for_each_below(root, "variants", [&](YamlNode& variant) {
     if (YamlNode* set = node_below(variant, "set")) ScenarioStep(*this).migrate_changes(*set);
   });
+  drop_removed_settings(root);
 }
 
 }  // namespace orrery::migration

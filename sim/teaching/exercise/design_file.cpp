@@ -2,6 +2,7 @@
 
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/migration/migration.h"
 #include "text/text_encoding.h"
 
 namespace orrery::exercise {
@@ -28,7 +29,8 @@ bool resembles_design(const std::string& bytes) {
 }
 
 std::string bare_design(const std::string& bytes) {
-  const auto root = design_root(design_text(bytes));
+  auto root = design_root(design_text(bytes));
+  if (root) migration::migrate(*root);
   return root ? flow_text(*root) : bytes;
 }
 

@@ -7,8 +7,11 @@
 #include <nlohmann/json.hpp>
 
 #include "editing/knob_values.h"
+#include "input/installation.h"
 #include "output/digest.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/migration/migration.h"
+#include "scenario/migration/stored_names.h"
 #include "teaching/challenge/edits.h"
 #include "teaching/exercise/design_file.h"
 #include "teaching/exercise/feedback.h"
@@ -64,11 +67,11 @@ challenge::Design with_given_names(challenge::Design design) {
 
 RecordJson written_values(const challenge::Challenge& challenge, const challenge::Design& design) {
   RecordJson values = RecordJson::object();
-  if (const auto written = parse_map(design.text))
-    for (const challenge::OpenSetting& open : challenge.settings)
-      if (const auto value = gui::givenValue(*written, design.names.own_path(open.path));
-          value && open.path.starts_with(kSystem))
-        values[open.path.substr(kSystem.size())] = *value;
+  const YamlNode written = migration::current_tree(design.text);
+  for (const challenge::OpenSetting& open : challenge.settings)
+    if (const auto value = gui::givenValue(written, design.names.own_path(open.path));
+        value && open.path.starts_with(kSystem))
+      values[open.path.substr(kSystem.size())] = *value;
   return values;
 }
 
@@ -163,8 +166,12 @@ std::optional<GradeRecord> read_record(const std::filesystem::path& file, const 
   GradeRecord record{.feedback = json.value("feedback", ""),
                      .attachment = {json.value("attachment_id", ""), json.value("attachment_name", "")},
                      .file = file};
+  const bool is_current = json.value("orrery_version", "") == program_version();
+  const auto sentence_at = [&](const RecordJson& stage, const char* key) {
+    return is_current ? stage.value(key, "") : migration::migrated_sentence(stage.value(key, ""));
+  };
   for (const RecordJson& stage : json.at("stages"))
-    record.stages[stage.at("id").get<std::string>()] = {stage.value("reason", ""), stage.value("cause", ""),
+    record.stages[stage.at("id").get<std::string>()] = {sentence_at(stage, "reason"), sentence_at(stage, "cause"),
                                                         stage.value("private", false), stage.value("run", "")};
   if (json.contains("problems"))
     for (const RecordJson& one : json.at("problems"))

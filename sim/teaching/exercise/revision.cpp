@@ -13,6 +13,7 @@
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/migration/migration.h"
 #include "text/ascii.h"
 #include "text/text_encoding.h"
 #include "text/words.h"
@@ -114,7 +115,7 @@ void remove_scenario_prose(YamlNode& section) {
 }
 
 std::string without_any_prose(const std::string& yaml) {
-  YamlNode root = parse_map(without_returns(yaml)).value_or(YamlNode());
+  YamlNode root = migration::current_tree(without_returns(yaml));
   remove_scenario_prose(root);
   return canonical_yaml(root);
 }

@@ -31,7 +31,8 @@ using CopyOf = std::function<std::optional<std::string>(const std::filesystem::p
 std::string with_original_digest(const std::string& copy, const Exercise& original, const CopyOf& copy_of);
 std::string with_original_digest(const std::string& copy, const challenge::Challenge& original);
 
-// Of what decides the points, without any prose. A student's check counts only while it stays the same.
+// Of what decides the points, without any prose, and in the current format. A student's check counts only while it
+// stays the same.
 std::string stages_digest(const challenge::Challenge& challenge);
 tl::expected<std::string, std::string> stages_digest(const Exercise& exercise);
 

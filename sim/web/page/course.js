@@ -17,6 +17,7 @@ import { fromBase64 } from "./streams.js";
  * @property {string} href relative to index.html
  * @property {import("../../export/player/saved/results.js").ScoredQuestion[]} [questions] of a lesson
  * @property {string} [stagesDigest] of an exercise or a challenge; its prose does not change it
+ * @property {string[]} [releasedDigests] what the releases stored for the same stages of a shipped item
  */
 
 /**

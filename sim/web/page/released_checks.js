@@ -14,12 +14,12 @@ function releasedChecksum({ type, name }) {
     .map(([path, bytes]) => [path, btoa(atob(toBase64(bytes)).replace(/\nstage: true\n$/, ""))]));
 }
 
-/** @param {Entry} entry @returns {Entry} the same object, unless it has such a check of the present files */
+/** @param {Entry} entry @returns {Entry} the same object, unless it has such a check of the present stages */
 export function withStagesDigest(entry) {
   const { kind, name, value } = entry, check = kind === "check" ? value : kind === "version" && value.check;
   // Only a checksum has a dash.
   const item = check && check.exercise.includes("-") && homeworkItem(name);
-  if (!item || check.exercise !== releasedChecksum(item)) return entry;
+  if (!item || ![releasedChecksum(item), ...item.releasedDigests ?? []].includes(check.exercise)) return entry;
   const migrated = { ...check, exercise: item.stagesDigest };
   return { kind, name, value: kind === "check" ? migrated : { ...value, check: migrated } };
 }

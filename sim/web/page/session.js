@@ -186,7 +186,7 @@ async function runAndShow(order, life) {
   const until = endOfBeginning();
   const { engine, result } = await (until ? runWithBeginning(first, order, outline, until, life.signal) : runWhole(first, order, outline));
   if (!session.shown && order.text === session.link.text && !view.run.fingerprint.startsWith(session.link.run ?? ""))
-    notify("This run differs from the one that the link was made of. "
+    notify("This run has another fingerprint than the one that the link was made of. "
       + (session.link.warning ?? "The link may come from another version of Orrery."), true);
   const last = session.shown, { fingerprint } = view.run;
   const before = !last || !continuesShown(order) ? undefined
