@@ -1,7 +1,6 @@
 #include "export/run_formats.h"
 
-#include <algorithm>
-
+#include "export/run_html.h"
 #include "export/run_svg.h"
 #include "run_file/event_json.h"
 
@@ -17,20 +16,6 @@ void write_run(RunFormat format, const ExportedRun& run, const TextOutput& out) 
     case RunFormat::csv: return write_csv(run, out);
     case RunFormat::git: return write_git(run, out);
     case RunFormat::svg: return out(moment_svg(run.file, run.file.reached()));
-  }
-}
-
-void for_each_event(const ExportedRun& run, const std::function<void(const run_file::Event&)>& visit) {
-  constexpr std::size_t kBlock = 4096;
-  for (RecordId next = run.first; next <= run.last;) {
-    const std::size_t left = static_cast<std::size_t>(run.last) - static_cast<std::size_t>(next) + 1;
-    const std::vector<run_file::Event> events = run.file.events(next, std::min(left, kBlock));
-    if (events.empty()) return;
-    for (const run_file::Event& event : events) {
-      if (event.record.id > run.last) return;
-      visit(event);
-    }
-    next = RecordId{static_cast<std::uint64_t>(events.back().record.id) + 1};
   }
 }
 

@@ -1,27 +1,10 @@
 // A run file as other tools read it: each format is one file of this folder and a row in catalog.h.
 #pragma once
 
-#include <cstdint>
-#include <functional>
-#include <optional>
-#include <string>
-#include <string_view>
-#include <vector>
-
 #include "export/catalog.h"
-#include "run_file/run_file.h"
+#include "run_file/exported_run.h"
 
 namespace orrery {
-
-// Which part of a run is exported.
-struct ExportedRun {
-  const run_file::RunFile& file;
-  RecordId first{1};
-  RecordId last{};
-  std::int64_t most_events = INT64_MAX;  // about so many are stored in a page
-};
-
-using TextOutput = std::function<void(std::string_view text)>;
 
 void write_run(RunFormat format, const ExportedRun& run, const TextOutput& out);
 
@@ -41,10 +24,5 @@ void write_csv(const ExportedRun& run, const TextOutput& out);
 // The logs of event stores as a history of git, for `git fast-import`: a branch for each store, a commit for each
 // event, a file for each entity with its state.
 void write_git(const ExportedRun& run, const TextOutput& out);
-// One page that plays the run in any browser, without a network.
-void write_html(const ExportedRun& run, const TextOutput& out);
-
-// Every event of the exported part, in order.
-void for_each_event(const ExportedRun& run, const std::function<void(const run_file::Event&)>& visit);
 
 }  // namespace orrery

@@ -1,11 +1,15 @@
 #include "import/catalog.h"
 
+#include <filesystem>
 #include <string>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "input/gzip.h"
+#include "scenario/document/text_file.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/library.h"
 #include "text/text_encoding.h"
 
 namespace orrery::tracing {
@@ -26,6 +30,20 @@ bool looks_like_traces(std::string_view first_bytes) {
   // An application's log can have trace ids too.
   return (has("spanID") && has("operationName")) || (has("processes") && has("serviceName")) ||
          (has("traceId") && has("id"));
+}
+
+bool is_trace_file(const std::string& path) {
+  constexpr std::size_t kHeadBytes = 65536;
+  const std::string head = read_file_start(path, kHeadBytes).value_or("");
+  // A scenario in JSON can contain the same words.
+  return looks_like_traces(head) && !has_top_key(head, "orrery");
+}
+
+std::string trace_file_path(const std::string& name) {
+  std::error_code ignored;
+  if (std::filesystem::exists(name, ignored)) return name;
+  const std::string shipped = fmt::format("{}/{}.jaeger.json.gz", library_directory(), name);
+  return std::filesystem::exists(shipped, ignored) ? shipped : name;
 }
 
 }  // namespace orrery::tracing

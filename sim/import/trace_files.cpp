@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "commands/common/file_kind.h"
+#include "import/catalog.h"
 #include "text/safe_text.h"
 #include "text/text_encoding.h"
 
@@ -35,14 +35,14 @@ tl::expected<TraceFiles, std::string> find_trace_files(const std::vector<std::st
   TraceFiles files;
   for (const std::string& name : names) {
     if (std::error_code ignored; !std::filesystem::is_directory(name, ignored)) {
-      files.paths.push_back(name == "-" ? "/dev/stdin" : cli::trace_file_path(name));
+      files.paths.push_back(name == "-" ? "/dev/stdin" : trace_file_path(name));
       continue;
     }
     const auto entries = folder_entries(name);
     if (!entries) return tl::unexpected(entries.error());
     const std::size_t before = files.paths.size();
     for (const std::string& path : *entries) {
-      if (cli::is_trace_file(path) || is_rotated_json(path))
+      if (is_trace_file(path) || is_rotated_json(path))
         files.paths.push_back(path);
       else
         files.skipped.push_back(single_line(std::filesystem::path(path).filename().string()));

@@ -1,12 +1,12 @@
 // `orrery import` for the page.
 #include "screens/trace_import.h"
-#include "commands/common/file_kind.h"
+#include "import/catalog.h"
 #include "import/import.h"
 #include "web/handlers.h"
 
 namespace orrery::web {
 
-Json on_is_traces(const Json& request) { return {{"isTraces", cli::is_trace_file(request.at("trace"))}}; }
+Json on_is_traces(const Json& request) { return {{"isTraces", tracing::is_trace_file(request.at("trace"))}}; }
 
 Json on_import_traces(const Json& request) {
   const auto on_progress = [](const tracing::ImportProgress& now) {

@@ -12,6 +12,7 @@
 #include "support/browser.h"
 #include "support/command.h"
 #include "support/traced_run.h"
+#include "export/run_html.h"
 
 using namespace orrery;
 using orrery::test::open_run;

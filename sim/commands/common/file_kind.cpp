@@ -58,21 +58,13 @@ FileKind kind_of_database(std::string_view head) {
   return std::cmp_equal(id, experiment::kApplicationId) ? FileKind::results : FileKind::unknown;
 }
 
-// Also for a file with a syntax error further down.
-bool has_top_key(const std::string& text, std::string_view key) {
-  if (("\n" + text).find(fmt::format("\n{}:", key)) != std::string::npos) return true;
-  if (text.find(key) == std::string::npos) return false;
-  const auto root = parse_map(text);
-  return root && root->find(key) != nullptr;
-}
-
 FileKind kind_of_file(const std::string& name) {
   std::string head(1024, '\0');
   std::ifstream(name, std::ios::binary).read(head.data(), std::ssize(head));
   if (head.starts_with("SQLite format 3")) return kind_of_database(head);
   if (name.ends_with(".py")) return FileKind::program;
   if (name.ends_with(experiment::kFileEnding)) return FileKind::experiment;
-  if (is_trace_file(name)) return FileKind::traces;
+  if (tracing::is_trace_file(name)) return FileKind::traces;
   const std::string text = read_text_file(name).value_or("");
   if (has_top_key(text, "orrery")) return FileKind::scenario;
   if (has_top_key(text, "orrery-course")) return FileKind::course_file;
@@ -96,7 +88,7 @@ FileKind kind_of(const std::string& name) {
   if (name.empty() || name == "-" || fs::is_other(name, ignored)) return FileKind::unknown;
   // A name of the library comes before a folder.
   if (find_scenario(name)) return FileKind::scenario;
-  if (trace_file_path(name) != name) return FileKind::traces;
+  if (tracing::trace_file_path(name) != name) return FileKind::traces;
   if (!experiment::find_experiment(name).empty()) return FileKind::experiment;
   if (fs::exists(fs::path(name) / experiment::kResultsFile, ignored)) return FileKind::results;
   // A bare name such as "sharding" is also a pattern's.
@@ -108,20 +100,6 @@ FileKind kind_of(const std::string& name) {
     return FileKind::challenge;
   if (!lesson::find_lessons(name).empty()) return lesson::is_course(name) ? FileKind::course : FileKind::lesson;
   return FileKind::unknown;
-}
-
-bool is_trace_file(const std::string& path) {
-  constexpr std::size_t kHeadBytes = 65536;
-  const std::string head = read_file_start(path, kHeadBytes).value_or("");
-  // A scenario in JSON can contain the same words.
-  return tracing::looks_like_traces(head) && !has_top_key(head, "orrery");
-}
-
-std::string trace_file_path(const std::string& name) {
-  std::error_code ignored;
-  if (std::filesystem::exists(name, ignored)) return name;
-  const std::string shipped = fmt::format("{}/{}.jaeger.json.gz", library_directory(), name);
-  return std::filesystem::exists(shipped, ignored) ? shipped : name;
 }
 
 std::string wrong_kind_error(const std::string& name, const std::vector<FileKind>& accepted) {

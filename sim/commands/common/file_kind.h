@@ -28,11 +28,6 @@ enum class FileKind : std::uint8_t {
 // By the content where possible. It reads no pipe or device.
 FileKind kind_of(const std::string& name);
 
-// Whether it is a regular file that begins like traces.
-bool is_trace_file(const std::string& path);
-// The path of a shipped recording such as `traces/hotrod`, unless a file has that name. Otherwise `name` itself.
-std::string trace_file_path(const std::string& name);
-
 // Empty unless the name is of a known kind other than these. Otherwise one line that says what it is, what is needed
 // and which command takes it.
 std::string wrong_kind_error(const std::string& name, const std::vector<FileKind>& accepted);

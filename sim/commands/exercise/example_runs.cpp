@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "commands/inspect/run_queries.h"
-#include "export/run_formats.h"
+#include "export/run_html.h"
 #include "output/digest.h"
 #include "output/temporary.h"
 #include "program/hidden_text.h"

@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "export/run_formats.h"
 #include "presentation/hidden.h"
 #include "presentation/marks.h"
+#include "run_file/exported_run.h"
 #include "scenario/scenario.h"
 
 namespace orrery::page {

@@ -41,6 +41,13 @@ std::optional<YamlNode> parse_map(const std::string& text) {
   return root;
 }
 
+bool has_top_key(const std::string& text, std::string_view key) {
+  if (("\n" + text).find(fmt::format("\n{}:", key)) != std::string::npos) return true;
+  if (text.find(key) == std::string::npos) return false;
+  const auto root = parse_map(text);
+  return root && root->find(key) != nullptr;
+}
+
 const YamlNode* child(const YamlNode& map, std::string_view key) {
   const YamlEntry* entry = map.find(key);
   return entry == nullptr ? nullptr : &entry->value;

@@ -16,6 +16,8 @@ YamlNode list_node(std::vector<YamlNode> items);
 YamlNode value_node(std::string_view text);
 // No value if the text is not a YAML map.
 std::optional<YamlNode> parse_map(const std::string& text);
+// Also for a file with a syntax error further down.
+bool has_top_key(const std::string& text, std::string_view key);
 
 // The value of a key; null if it is absent.
 const YamlNode* child(const YamlNode& map, std::string_view key);
