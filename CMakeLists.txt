@@ -39,13 +39,13 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86
   add_compile_options(-mstringop-strategy=libcall)
 endif()
 
-include(sim/toolchain/compiler_cache.cmake)
+include(.ci/toolchain/compiler_cache.cmake)
 
 if(EMSCRIPTEN)
   add_compile_options(-fwasm-exceptions -Wno-unused-private-field)  # an X_web.cpp needs few members of its class
   # SimGrid 3.32 and Boost 1.74 use these.
   add_compile_definitions(_LIBCPP_ENABLE_CXX20_REMOVED_TYPE_TRAITS _LIBCPP_ENABLE_CXX17_REMOVED_UNARY_BINARY_FUNCTION)
-  add_subdirectory(sim/site)
+  add_subdirectory(sim/apps/site)
   include_directories(SYSTEM ${ORRERY_WEB_INCLUDES})
 else()
   # Every run is a process of its own: what is bound before the fork need not be bound again in each of them.

@@ -22,13 +22,13 @@ endif()
 
 set(common_headers <algorithm> <array> <cmath> <deque> <filesystem> <functional> <map> <memory> <optional> <set> <span>
   <string> <variant> <vector> <fmt/format.h> <fmt/ranges.h> <tl/expected.hpp>
-  core/node.h core/value_text.h kit/pattern.h)
-set(service_headers faults/command_offers.h faults/fault_effects.h kit/checked_nodes.h kit/measure.h
-  services/calls/call_events.h services/calls/caller_set.h services/calls/policies.h services/data/data.h
-  services/data/journal.h services/data/synced_disk.h services/events/event_reader.h services/server/server.h)
+  base/core/node.h base/core/value_text.h parts/kit/pattern.h)
+set(service_headers engine/faults/command_offers.h engine/faults/fault_effects.h parts/kit/checked_nodes.h parts/kit/measure.h
+  parts/calls/call_events.h parts/calls/caller_set.h parts/calls/policies.h parts/data/data.h
+  parts/data/journal.h parts/data/synced_disk.h parts/events/event_reader.h parts/server/server.h)
 set(run_headers <fstream> <sstream> <nlohmann/json.hpp> patterns/registry.h run/launch.h run/run.h scenario/loader.h)
-set(scene_headers run_file/closing.h presentation/cards/content_reader.h presentation/claim/claim.h
-  presentation/patterns/diagrams/recorded_diagram.h presentation/patterns/panels/panel_kinds.h)
+set(scene_headers run/run_file/closing.h view/cards/content_reader.h view/claim/claim.h
+  view/patterns/diagrams/recorded_diagram.h view/patterns/panels/panel_kinds.h)
 
 # The engine and the services, in which a run spends most of its time.
 orrery_profile(hot OPTIMISE ${hot_level} HEADERS ${common_headers})

@@ -119,9 +119,9 @@ def commands_for(files: list[Path], build: Path, scratch: Path) -> list[Command]
     sources = [path for path in files if is_source(path)]
     commands = tidy_commands([path for path in files if language_of(path) == "c++"], build, scratch)
     mypy = ["mypy", "--strict", "--scripts-are-modules", f"--cache-dir={build}/mypy",
-            f"--config-file={ROOT}/sim/python/pyproject.toml"]
+            f"--config-file={ROOT}/sim/bridges/python/pyproject.toml"]
     # The exercises' skeletons all have one module name, so mypy takes them one at a time.
-    commands += [[*mypy, str(path), "sim/program/orrery.py"] for path in sources if path.name == "skeleton.py"]
+    commands += [[*mypy, str(path), "sim/parts/program/orrery.py"] for path in sources if path.name == "skeleton.py"]
     sources = [path for path in sources if path.name != "skeleton.py"]
     for language, candidates, tool in [
         ("c++", files, ["clang-format-19", f"--style=file:{ROOT}/.clang-format", "--dry-run", "--Werror"]),

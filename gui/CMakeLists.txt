@@ -3,7 +3,7 @@ find_package(GIF 5 REQUIRED)
 set(window_headers <QApplication> <QBoxLayout> <QFileDialog> <QKeyEvent> <QLabel> <QLineEdit> <QMenu> <QPainter>
   <QPainterPath> <QProcess> <QPushButton> <QScrollArea> <QSettings> <QTimer> <QToolButton> <QTreeView>
   <QComboBox> <QMessageBox> <QRegularExpression> <QTextBrowser>
-  models/qt_text.h builder/system_builder.h presenters/branches.h views/common/look.h views/stage/stage.h)
+  models/qt_text.h study/builder/system_builder.h presenters/branches.h views/common/look.h views/stage/stage.h)
 set(window_headers ${window_headers} PARENT_SCOPE)
 orrery_profile(window OPTIMISE ${cold_level} HEADERS ${common_headers} ${window_headers} LINKS Qt6::Widgets)
 target_include_directories(orrery_window_flags INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})

@@ -8,7 +8,7 @@
 #include <QObject>
 #include <QRect>
 
-#include "output/output_file.h"
+#include "base/output/output_file.h"
 
 namespace orrery::gui {
 

@@ -8,9 +8,9 @@
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
+#include "apps/cli/common/console.h"
+#include "base/output/output_folder.h"
 #include "models/save_file.h"
-#include "output/output_folder.h"
 #include "views/lesson/lesson_room.h"
 #include "views/lesson/notes_window.h"
 #include "views/lesson/scene_deck.h"

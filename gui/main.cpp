@@ -10,10 +10,10 @@
 #include <QTemporaryDir>
 #include <QTimer>
 
-#include "commands/common/console.h"
-#include "commands/dispatch/standard_streams.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/dispatch/standard_streams.h"
+#include "base/output/temporary.h"
 #include "models/version_store.h"
-#include "output/temporary.h"
 #include "presenters/child_run.h"
 #include "screenshot.h"
 #include "stage_options.h"

@@ -6,14 +6,14 @@
 #include <QCoreApplication>
 #include <QTimer>
 
-#include "commands/common/console.h"
+#include "apps/cli/common/console.h"
 #include "lesson_options.h"
 #include "models/save_file.h"
-#include "presentation/run_scenario.h"
 #include "presenters/passage.h"
 #include "presenters/run_session.h"
 #include "stage_options.h"
 #include "teaching/lesson/catalog.h"
+#include "view/run_scenario.h"
 #include "views/challenge/challenge_room.h"
 #include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
@@ -78,7 +78,7 @@ class FreeView {
   FreeView(RunRoom& room, const QString& view) {
     if (view == QLatin1String("stage")) {
       scenario_ = run_file::scenario_of(room.session().file());
-      marks_ = std::make_unique<Marks>(room.session().file());
+      marks_ = std::make_unique<view::Marks>(room.session().file());
       auto stage = std::make_unique<Stage>(room.session(), *marks_, room.playback(), scenario_ ? scenario_->show : show_);
       stage->setCardLayout(nullptr);
       widget_ = std::move(stage);
@@ -92,7 +92,7 @@ class FreeView {
  private:
   std::optional<Scenario> scenario_;
   Show show_;
-  std::unique_ptr<Marks> marks_;
+  std::unique_ptr<view::Marks> marks_;
   std::unique_ptr<QWidget> widget_;
 };
 

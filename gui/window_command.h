@@ -12,8 +12,8 @@
 
 #include <tl/expected.hpp>
 
-#include "commands/common/exit_code.h"
-#include "core/time.h"
+#include "apps/cli/common/exit_code.h"
+#include "base/core/time.h"
 #include "run/request_name.h"
 
 namespace orrery::gui {
@@ -59,7 +59,7 @@ struct CommandError {
 };
 
 // Everything that can be found wrong before a window opens is found here: names, files, combinations.
-// It also protects the files that the command reads (commands/dispatch/file_rules.h).
+// It also protects the files that the command reads (apps/cli/dispatch/file_rules.h).
 tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::string>& arguments);
 
 }  // namespace orrery::gui

@@ -66,7 +66,7 @@ unpack_package() {
   ) >/dev/null 2>&1 || say "could not download $1; its test is skipped"
 }
 
-# Prints the folder below tests that the argument names: core, tests/core, sim/core, or a pattern such as leader-election.
+# Prints the folder below tests that the argument names: core, tests/base/core, sim/base/core, or a pattern such as leader-election.
 test_folder() {
   local name=${1#"$root/"} folder
   name=${name#./} name=${name#tests/} name=${name#sim/} name=${name%/} name=${name//-/_}
@@ -81,12 +81,12 @@ test_folder() {
   refuse "test: '$1' is no folder of tests; the folders are: $known site"
 }
 
-# test_site [NAME...]: all tests of the site, or only the files tests/site/NAME_test.mjs.
+# test_site [NAME...]: all tests of the site, or only the files tests/apps/site/NAME_test.mjs.
 test_site() {
   local name files=()
   for name; do
-    files+=("tests/site/${name}_test.mjs")
-    [[ -f $root/${files[-1]} ]] || refuse "test site: '$name' names no file tests/site/NAME_test.mjs"
+    files+=("tests/apps/site/${name}_test.mjs")
+    [[ -f $root/${files[-1]} ]] || refuse "test site: '$name' names no file tests/apps/site/NAME_test.mjs"
   done
   local browser=${ORRERY_BROWSER-chromium}
   [[ $browser =~ ^(chromium|firefox|webkit)$ ]] ||
@@ -103,12 +103,12 @@ test_site() {
   if [[ $browser == webkit ]]; then
     # Simultaneous calls of xvfb-run can choose the same display.
     jobs=1
-    # The other tests need parts of Puppeteer that tests/site/webkit.mjs lacks.
-    (($# > 0)) || files=(tests/site/{saved_work,random_work,links}_test.mjs)
+    # The other tests need parts of Puppeteer that tests/apps/site/webkit.mjs lacks.
+    (($# > 0)) || files=(tests/apps/site/{saved_work,random_work,links}_test.mjs)
   elif (($# == 0)); then
-    node tests/site/fingerprints.mjs build/web/module
-    PYTHONPATH=tests/support python3 -B tests/site/secrets_test.py
-    files=(tests/site/*_test.mjs)
+    node tests/apps/site/fingerprints.mjs build/web/module
+    PYTHONPATH=tests/support python3 -B tests/apps/site/secrets_test.py
+    files=(tests/apps/site/*_test.mjs)
   fi
   exec node --test --test-concurrency="$jobs" "${files[@]}"
 }
@@ -157,7 +157,7 @@ package_command() {
   update_site
   umask 022
   cpack --config "$directory/CPackConfig.cmake" -B "$root/build/packages"
-  XZ_OPT=${XZ_OPT:--T0} exec /usr/bin/python3 -B "$root/sim/package/archive.py" "$directory" "$root/build/packages"
+  XZ_OPT=${XZ_OPT:--T0} exec /usr/bin/python3 -B "$root/.ci/package/archive.py" "$directory" "$root/build/packages"
 }
 
 lint_command() {
@@ -220,7 +220,7 @@ sweep_command() {
   if [[ ${1:-} == planted ]]; then
     for group in run test; do need_packages "$group"; done
     build orrery_planted "${sources[@]}" tests
-    exec "$directory/tests/planted/orrery_planted" "${@:2}"
+    exec "$directory/tests/study/planted/orrery_planted" "${@:2}"
   fi
   check_options sweep '--show --jobs --out --no-aims' "$@"
   need_packages run
@@ -261,7 +261,7 @@ bench_command() {
       exit "$exit_bad_input"
     fi
     build orrery_ns3_links "${sources[@]}" tests/bench
-    ORRERY_PROGRAM=$program PYTHONPATH=$root/tests/network \
+    ORRERY_PROGRAM=$program PYTHONPATH=$root/tests/engine/network \
       exec python3 -B "$root/tests/bench/links.py" "$directory"/tests/bench/orrery_{ns3,linux}_links
   fi
   build orrery_benchmarks "${sources[@]}" gui tests/bench

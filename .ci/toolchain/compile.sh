@@ -7,7 +7,7 @@
 set -euo pipefail
 command -v ccache >/dev/null || exec "$@"
 here=${BASH_SOURCE[0]%/*}
-# shellcheck source=sim/toolchain/relative_paths.sh
+# shellcheck source=.ci/toolchain/relative_paths.sh
 source "$here/relative_paths.sh"
 
 # The locale is part of ccache's key.

@@ -4,7 +4,7 @@
 set -euo pipefail
 "$@"
 [[ -f $ORRERY_DEPENDENCIES ]] || exit 0
-# shellcheck source=sim/toolchain/relative_paths.sh
+# shellcheck source=.ci/toolchain/relative_paths.sh
 source "${BASH_SOURCE[0]%/*}/relative_paths.sh"
 
 # shellcheck disable=SC2317  # relative_paths calls it

@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "experiment/report/tuning_charts.h"
-#include "experiment/storage/stored_results.h"
 #include "models/qt_text.h"
 #include "run/fault_names.h"
+#include "study/experiment/report/tuning_charts.h"
+#include "study/experiment/storage/stored_results.h"
 
 namespace orrery::gui {
 

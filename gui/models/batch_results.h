@@ -9,8 +9,8 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/report/report_charts.h"
 #include "scenario/loader.h"
+#include "study/experiment/report/report_charts.h"
 
 namespace orrery::gui {
 

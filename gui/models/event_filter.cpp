@@ -4,9 +4,9 @@
 #include <map>
 
 #include "patterns/registry.h"
-#include "presentation/event_prose.h"
-#include "run_file/run_file.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/run_file.h"
+#include "run/run_file/sqlite.h"
+#include "view/event_prose.h"
 
 namespace orrery::gui {
 
@@ -54,7 +54,7 @@ class Matcher {
     const bool setsName = record.kind == RecordKind::state && ValueType{record.c} == ValueType::name;
     return hasText(record.node) || hasText(record.peer) || hasText(record.name) ||
            (setsName && hasText(NameId{static_cast<std::uint32_t>(record.a)})) ||
-           has(spacedName(lower(event.details)), spacedNeedle_);
+           has(view::spacedName(lower(event.details)), spacedNeedle_);
   }
   bool hasText(NodeId node) const { return node != kNoNode && nodes_[index(node)]; }
   // In the name itself, or in its event's sentence.
@@ -63,14 +63,14 @@ class Matcher {
     if (isNew && name != kNoName) {
       const DomainEvent* event = find_event(name);
       known->second = (event != nullptr && has(lower(event->told), needle_)) ||
-                      has(spacedName(lower(file_.name(name))), spacedNeedle_);
+                      has(view::spacedName(lower(file_.name(name))), spacedNeedle_);
     }
     return known->second;
   }
 
   const run_file::RunFile& file_;
   const EventFilter& filter_;
-  const std::string needle_, spacedNeedle_ = spacedName(needle_);
+  const std::string needle_, spacedNeedle_ = view::spacedName(needle_);
   std::vector<bool> nodes_;
   std::map<NameId, bool> names_;
 };

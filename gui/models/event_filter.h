@@ -7,7 +7,7 @@
 
 #include <QObject>
 
-#include "core/record.h"
+#include "base/core/record.h"
 #include "models/job.h"
 
 namespace orrery::gui {

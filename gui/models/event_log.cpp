@@ -4,8 +4,8 @@
 #include <limits>
 
 #include "models/qt_text.h"
-#include "presentation/event_prose.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
+#include "view/event_prose.h"
 
 namespace orrery::gui {
 
@@ -73,8 +73,8 @@ EventLogModel::Row& EventLogModel::row(RecordId event) const {
 const run_file::EventText& EventLogModel::told(Row& row) const {
   if (row.told) return *row.told;
   try {
-    row.told = proseOf(file_, teller_, row.event);
-    if (const std::string fields = messageFieldsOf(row.event); !fields.empty()) row.told->text += " (" + fields + ")";
+    row.told = view::proseOf(file_, teller_, row.event);
+    if (const std::string fields = view::messageFieldsOf(row.event); !fields.empty()) row.told->text += " (" + fields + ")";
     // In the words of the story, where it speaks of this event.
     const std::vector<run_file::Note> notes = file_.notes(row.event.record.id, row.event.record.id);
     if (!notes.empty() && !notes[0].is_output)

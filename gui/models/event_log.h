@@ -11,8 +11,8 @@
 #include <QAbstractTableModel>
 
 #include "models/event_filter.h"
-#include "run_file/event_text.h"
-#include "run_file/run_file.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::gui {
 

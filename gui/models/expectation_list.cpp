@@ -4,15 +4,15 @@
 
 #include <fmt/format.h>
 
-#include "editing/changed_example.h"
 #include "patterns/registry.h"
-#include "presentation/cards/phrases.h"
 #include "presenters/run_session.h"
 #include "run/checks.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
 #include "run/report_end.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
+#include "view/cards/phrases.h"
+#include "view/comparison/changed_example.h"
 
 namespace orrery::gui {
 
@@ -57,8 +57,8 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
   if (result) {
     list.badge = badge_of(scenario.value_or(Scenario()), *result);
     list.acceptLine = HarmNames({&*result, 1}).accept_line();
-    list.isSetAside = hasOriginalSetAside(session.file().head().source);
-    list.findings = listed_findings(*result, faults);
+    list.isSetAside = view::hasOriginalSetAside(session.file().head().source);
+    list.findings = view::listed_findings(*result, faults);
     for (const Check& one : checks_of(*result)) {
       using enum Check::Subject;
       if (one.subject == expectation)

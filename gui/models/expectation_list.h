@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "presentation/finding_list.h"
 #include "run/badge.h"
 #include "run/verdict.h"
 #include "scenario/scenario.h"
+#include "view/finding_list.h"
 
 namespace orrery::gui {
 
@@ -22,10 +22,10 @@ struct ExpectationLine {
 struct ExpectationList {
   std::vector<ExpectationLine> lines;
   std::optional<ExpectationLine> whole = {};  // of the run; nothing while it goes on
-  std::vector<ListedFinding> findings = {};
+  std::vector<view::ListedFinding> findings = {};
   Badge badge = {};             // once there is a result
   std::string acceptLine = {};  // empty unless a harm fails the run
-  bool isSetAside = false;      // see editing/changed_example.h
+  bool isSetAside = false;      // see view/comparison/changed_example.h
 
   // The text of the badge, or "○ 4 pending".
   std::string summary() const;

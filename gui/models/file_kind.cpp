@@ -2,9 +2,9 @@
 
 #include <filesystem>
 
-#include "commands/gui/command_gui.h"
-#include "experiment/catalog.h"
-#include "import/catalog.h"
+#include "apps/cli/gui/command_gui.h"
+#include "bridges/trace_import/catalog.h"
+#include "study/experiment/catalog.h"
 
 namespace orrery::gui {
 
@@ -15,7 +15,7 @@ FileKind kindOf(const std::string& name) {
   if (name.ends_with(".orrery")) return FileKind::run_file;
   std::error_code ignored;
   for (std::filesystem::directory_iterator at(name, ignored), end; at != end; at.increment(ignored))
-    if (tracing::is_trace_file(at->path().string())) return FileKind::traces;
+    if (trace_import::is_trace_file(at->path().string())) return FileKind::traces;
   const bool isResults = std::filesystem::path(name).filename() == experiment::kResultsFile ||
                          std::filesystem::is_directory(name, ignored);
   return isResults ? FileKind::results : FileKind::scenario;

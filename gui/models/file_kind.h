@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "commands/common/file_kind.h"
+#include "apps/cli/common/file_kind.h"
 
 namespace orrery::gui {
 

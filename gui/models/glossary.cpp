@@ -4,9 +4,9 @@
 
 #include <QRegularExpression>
 
-#include "kit/metric.h"
-#include "reference/lookup.h"
-#include "reference/words.h"
+#include "parts/kit/metric.h"
+#include "scenario/reference/lookup.h"
+#include "scenario/reference/words.h"
 
 namespace orrery::gui {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 #include "scenario/document/yaml_edit.h"
 
 namespace orrery::gui {

@@ -5,15 +5,15 @@
 
 #include <QString>
 
-#include "core/value_text.h"
-#include "presentation/timeline_axis.h"
+#include "base/core/value_text.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::gui {
 
 inline QString qt(std::string_view text) { return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size())); }
 
 inline QString timeText(Instant time, Duration perPixel = Duration::milliseconds(1)) {
-  return qt(instantText(time, perPixel));
+  return qt(view::instantText(time, perPixel));
 }
 
 inline QString capitalised(const QString& text) { return text.left(1).toUpper() + text.mid(1); }

@@ -3,8 +3,8 @@
 #include <QBuffer>
 #include <QFileInfo>
 
+#include "base/output/output_file.h"
 #include "models/qt_text.h"
-#include "output/output_file.h"
 
 namespace orrery::gui {
 

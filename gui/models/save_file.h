@@ -1,4 +1,4 @@
-// Saves a file that the user named, through output/output_file.h. Each function returns one line, or nothing on
+// Saves a file that the user named, through base/output/output_file.h. Each function returns one line, or nothing on
 // success.
 #pragma once
 

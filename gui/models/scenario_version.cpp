@@ -3,11 +3,11 @@
 #include <QFileInfo>
 #include <QLocale>
 
-#include "builder/system_builder.h"
 #include "models/qt_text.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "screens/run_list.h"
+#include "study/builder/system_builder.h"
 
 namespace orrery::gui {
 
@@ -16,7 +16,7 @@ namespace {
 QString groupsPhrase(const ScenarioText& text) {
   constexpr qsizetype kGroupsMax = 4;
   QStringList names;
-  for (const std::string& group : SystemBuilder(text, {}).groups()) names << qt(group);
+  for (const std::string& group : builder::SystemBuilder(text, {}).groups()) names << qt(group);
   if (names.size() > kGroupsMax)
     names = names.first(kGroupsMax - 1) << QObject::tr("%1 more groups").arg(names.size() - kGroupsMax + 1);
   return QLocale(QLocale::English, QLocale::UnitedKingdom).createSeparatedList(names);

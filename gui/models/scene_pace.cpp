@@ -40,11 +40,11 @@ ScenePace ScenePace::byChanges(Instant from, Instant to, std::span<const Instant
   return pace;
 }
 
-ScenePace ScenePace::bySlowMotion(Instant from, Instant to, std::span<const PacedStretch> stretches) {
+ScenePace ScenePace::bySlowMotion(Instant from, Instant to, std::span<const view::PacedStretch> stretches) {
   if (from >= to) return ScenePace(to);
-  constexpr Rate kRealTime = 1'000'000;
+  constexpr view::Rate kRealTime = 1'000'000;
   std::vector<Instant> all;
-  for (const PacedStretch& stretch : stretches) all.insert(all.end(), {stretch.from, stretch.to});
+  for (const view::PacedStretch& stretch : stretches) all.insert(all.end(), {stretch.from, stretch.to});
   struct Piece {
     Instant to;
     double seconds;
@@ -54,8 +54,8 @@ ScenePace ScenePace::bySlowMotion(Instant from, Instant to, std::span<const Pace
   double slow = 0, plain = 0;
   for (const Instant edge : paceEdges(from, to, std::move(all))) {
     const Instant begin = pieces.empty() ? from : pieces.back().to;
-    Rate rate = kRealTime;
-    for (const PacedStretch& stretch : stretches)
+    view::Rate rate = kRealTime;
+    for (const view::PacedStretch& stretch : stretches)
       if (stretch.from <= begin && edge <= stretch.to) rate = std::min(rate, stretch.rate);
     pieces.push_back({edge, (edge - begin).seconds() * kRealTime / static_cast<double>(rate), rate < kRealTime});
     (rate < kRealTime ? slow : plain) += pieces.back().seconds;

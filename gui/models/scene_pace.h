@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/time.h"
-#include "presentation/slow_motion.h"
+#include "base/core/time.h"
+#include "view/slow_motion.h"
 
 namespace orrery::gui {
 
@@ -21,7 +21,7 @@ class ScenePace {
   // For a diagram: the intervals between its changes get equal shares of half of the time. `changes` is ascending.
   static ScenePace byChanges(Instant from, Instant to, std::span<const Instant> changes);
   // For the stage: the stretches are slowed down, and may overlap.
-  static ScenePace bySlowMotion(Instant from, Instant to, std::span<const PacedStretch> stretches);
+  static ScenePace bySlowMotion(Instant from, Instant to, std::span<const view::PacedStretch> stretches);
   // The duration of a passage in which nothing stands out.
   static double plainSeconds(Duration span);
 

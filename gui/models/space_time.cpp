@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "run_file/looks.h"
+#include "run/run_file/looks.h"
 
 namespace orrery::gui {
 
@@ -33,14 +33,14 @@ int attemptOf(std::string_view details) {
   return attempt;
 }
 
-void SpaceTime::setHidden(Hidden hidden) {
+void SpaceTime::setHidden(view::Hidden hidden) {
   hidden_ = std::move(hidden);
   isKnown_ = false;
 }
 
-bool SpaceTime::isShown(NodeId node) const { return !hides(hidden_, file_, node); }
+bool SpaceTime::isShown(NodeId node) const { return !view::hides(hidden_, file_, node); }
 
-const SpaceTimePicture& SpaceTime::between(const TimeSpan& span) {
+const SpaceTimePicture& SpaceTime::between(const view::TimeSpan& span) {
   if (isKnown_ && picture_.span == span) return picture_;
   picture_ = SpaceTimePicture();
   picture_.span = span;
@@ -62,16 +62,16 @@ void SpaceTime::readAll(RecordId first, RecordId last) {
   // Those that leave the picture at its right edge: they end behind it, but most of them soon.
   constexpr std::size_t kBehind = 256;
   for (const Event& event : file_.events(next(last), kBehind))
-    if (isMessage(event.record.kind) && Instant::nanoseconds(event.record.a) <= picture_.span.to()) add(event);
+    if (view::isMessage(event.record.kind) && Instant::nanoseconds(event.record.a) <= picture_.span.to()) add(event);
 }
 
 void SpaceTime::add(const Event& event) {
   const Record& record = event.record;
   if (record.node != kNoNode && !isShown(record.node)) return;
-  if (isMessage(record.kind)) {
+  if (view::isMessage(record.kind)) {
     if (!isShown(record.peer)) return;
     const MessageLook look = run_file::look_of(event, [this](RecordId id) { return events_.find(id); });
-    if (hides(hidden_, file_, record.name, look)) return;
+    if (view::hides(hidden_, file_, record.name, look)) return;
     picture_.arrows.push_back({record.id, record.cause, record.peer, record.node, Instant::nanoseconds(record.a),
                                record.time, record.name, look, attemptOf(event.details),
                                record.kind == RecordKind::dropped, run_file::is_refusal(event)});
@@ -88,7 +88,7 @@ void SpaceTime::gather(RecordId first, RecordId last) {
   density.columns = kColumns;
   const std::size_t nodes = file_.info().nodes.size();
   density.share.assign(nodes * kColumns, 0);
-  const TimeSpan& span = picture_.span;
+  const view::TimeSpan& span = picture_.span;
   std::uint64_t from = static_cast<std::uint64_t>(first);
   float most = 0;
   for (std::size_t column = 0; column < kColumns && from <= static_cast<std::uint64_t>(last); ++column) {

@@ -4,11 +4,11 @@
 
 #include <vector>
 
-#include "core/message.h"
-#include "presentation/event_blocks.h"
-#include "presentation/hidden.h"
-#include "presentation/timeline_axis.h"
-#include "run_file/run_file.h"
+#include "base/core/message.h"
+#include "run/run_file/run_file.h"
+#include "view/event_blocks.h"
+#include "view/hidden.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::gui {
 
@@ -40,7 +40,7 @@ struct Density {
 };
 
 struct SpaceTimePicture {
-  TimeSpan span;
+  view::TimeSpan span;
   std::vector<Arrow> arrows;
   std::vector<EventMark> marks;
   bool isGathered = false;  // too much to tell apart: `density` stands for arrows and marks
@@ -52,12 +52,12 @@ struct SpaceTimePicture {
 class SpaceTime {
  public:
   explicit SpaceTime(const run_file::RunFile& file) : file_(file), events_(file) {}
-  void setHidden(Hidden hidden);
-  const Hidden& hidden() const { return hidden_; }
+  void setHidden(view::Hidden hidden);
+  const view::Hidden& hidden() const { return hidden_; }
   bool isShown(NodeId node) const;
 
   // Valid until the next call.
-  const SpaceTimePicture& between(const TimeSpan& span);
+  const SpaceTimePicture& view::between(const view::TimeSpan& span);
   // The file has come further.
   void forget() { isKnown_ = false; }
 
@@ -69,8 +69,8 @@ class SpaceTime {
   void add(const run_file::Event& event);
 
   const run_file::RunFile& file_;
-  EventBlocks events_;  // that sent what is shown
-  Hidden hidden_;
+  view::EventBlocks events_;  // that sent what is shown
+  view::Hidden hidden_;
   SpaceTimePicture picture_;
   bool isKnown_ = false;
 };

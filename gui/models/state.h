@@ -6,9 +6,9 @@
 
 #include <QAbstractItemModel>
 
-#include "run_file/event_text.h"
-#include "run_file/frame.h"
-#include "run_file/run_file.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/frame.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::gui {
 

@@ -3,13 +3,13 @@
 
 #include "models/qt_text.h"
 #include "models/state.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/event_prose.h"
-#include "presentation/marks.h"
-#include "presentation/ribbon.h"
+#include "run/run_file/instances.h"
+#include "run/run_file/looks.h"
 #include "run/state_text.h"
-#include "run_file/instances.h"
-#include "run_file/looks.h"
+#include "view/cards/phrases.h"
+#include "view/event_prose.h"
+#include "view/marks.h"
+#include "view/ribbon.h"
 
 namespace orrery::gui {
 
@@ -136,7 +136,7 @@ StateSection nextOf(const Moment& moment, std::optional<NodeId> node) {
   StateSection section{StateModel::tr("Next event"), {}};
   for (const Event& event : moment.file.events(next(moment.frame.event), node ? kLookAhead : 1)) {
     if (node && event.record.node != *node) continue;
-    const run_file::EventText told = proseOf(moment.file, moment.teller, event);
+    const run_file::EventText told = view::proseOf(moment.file, moment.teller, event);
     const QString text = node ? qt(told.text) : sentenceOf(told.who, told.text);
     section.rows.push_back({dueText(event.record.time - moment.frame.time), text, {}, event.record.id, false});
     break;
@@ -223,8 +223,8 @@ StateSection faultsOf(const Moment& moment) {
   StateSection section{StateModel::tr("Active faults"), {}};
   constexpr RecordKind kinds[] = {RecordKind::fault_began, RecordKind::fault_ended};
   std::map<NameId, Event> inForce;
-  for (const Event& event : eventsOf(moment.file, kinds, RecordId{1}, next(moment.frame.event), kMostFaults)) {
-    if (event.record.kind == RecordKind::fault_began && staysInForce(moment.file, event.record))
+  for (const Event& event : view::eventsOf(moment.file, kinds, RecordId{1}, next(moment.frame.event), kMostFaults)) {
+    if (event.record.kind == RecordKind::fault_began && view::staysInForce(moment.file, event.record))
       inForce[event.record.name] = event;
     else
       inForce.erase(event.record.name);

@@ -5,24 +5,24 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "editing/branch_scenario.h"
-#include "editing/knob_values.h"
-#include "experiment/planning/measures.h"
-#include "kit/captions.h"
+#include "base/core/value_text.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
-#include "presentation/claim/sampler.h"
 #include "run/summary_queries.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/expectations/read_sentence.h"
 #include "scenario/language/settings.h"
+#include "study/experiment/planning/measures.h"
+#include "view/actions/branch_scenario.h"
+#include "view/claim/sampler.h"
 
 namespace orrery::gui {
 
 namespace {
 
-std::string windowText(TimeSpan window) {
+std::string windowText(view::TimeSpan window) {
   return fmt::format("{}..{}", duration_text(window.from.since_start()), duration_text(window.to().since_start()));
 }
 
@@ -39,18 +39,19 @@ std::string valueText(MetricUnit unit, double value) {
 
 bool isLowerBound(const scene::Claim& claim) { return caption_of(*claim.metric).better == Better::higher; }
 
-bool isWholeRun(const scene::Claim& claim, TimeSpan window) {
+bool isWholeRun(const scene::Claim& claim, view::TimeSpan window) {
   return claim.figure.warm_up == Duration() && window.from == Instant::start() && window.to() >= claim.end;
 }
 
 }  // namespace
 
-EditedText withFaultMoved(const SystemBuilder& system, const std::string& id, TimeSpan before, TimeSpan after) {
+EditedText withFaultMoved(const builder::SystemBuilder& system, const std::string& id, view::TimeSpan before,
+                          view::TimeSpan after) {
   const YamlNode* fault = node_at_keys(system.root(), {"faults", id});
   if (fault == nullptr) return tl::unexpected(std::string("this fault is drawn at random by the nemesis"));
   EditedText text = system.text();
   const auto set = [&](std::string_view key, const std::string& value) {
-    if (text) text = withSetting(*text, system.variant(), fmt::format("faults.{}.{}", id, key), value);
+    if (text) text = editing::withSetting(*text, system.variant(), fmt::format("faults.{}.{}", id, key), value);
   };
   if (child(*fault, "during") != nullptr) {
     set("during", windowText(after));
@@ -63,9 +64,10 @@ EditedText withFaultMoved(const SystemBuilder& system, const std::string& id, Ti
   return text;
 }
 
-ClaimBound boundOfLine(const scene::Claim& claim, const scene::PlotScale& scale, TimeSpan window, double y) {
+ClaimBound boundOfLine(const scene::Claim& claim, const scene::PlotScale& scale, view::TimeSpan window, double y) {
   const Duration run = claim.end.since_start();
-  Instant from = roundedTime(window.from, run), to = std::min(claim.end, roundedTime(window.to(), run));
+  Instant from = builder::roundedTime(window.from, run),
+          to = std::min(claim.end, builder::roundedTime(window.to(), run));
   if (from.since_start() <= run / 25) from = Instant::start();
   if (claim.end - to <= run / 25 || claim.metric->is_final) to = claim.end;
   if (!claim.trailing || claim.metric->is_final) from = claim.begin;
@@ -74,7 +76,7 @@ ClaimBound boundOfLine(const scene::Claim& claim, const scene::PlotScale& scale,
   double value = std::round(scale.value_at(y) / grain) * grain;
   // Few would expect that no request ever fails.
   if (claim.metric->unit == MetricUnit::percent && value > 0.99) value = 0.99;
-  return {TimeSpan{from, to - from}, value};
+  return {view::TimeSpan{from, to - from}, value};
 }
 
 std::string boundText(const scene::Claim& claim, const ClaimBound& bound) {
@@ -88,7 +90,7 @@ std::string boundText(const scene::Claim& claim, const ClaimBound& bound) {
                      exact_text(bound.window->to().since_start()));
 }
 
-EditedText withExpectation(const SystemBuilder& system, const scene::Claim& claim, const ClaimBound& bound,
+EditedText withExpectation(const builder::SystemBuilder& system, const scene::Claim& claim, const ClaimBound& bound,
                            const std::optional<std::string>& position) {
   const std::string value = valueText(claim.metric->unit, bound.value.value_or(0));
   const std::string window = bound.window && !isWholeRun(claim, *bound.window) ? windowText(*bound.window) : "";
@@ -98,8 +100,9 @@ EditedText withExpectation(const SystemBuilder& system, const scene::Claim& clai
     const char* key = child(map, "at_least") != nullptr  ? "at_least"
                       : child(map, "at_most") != nullptr ? "at_most"
                                                          : "is";
-    const ScenarioPart part{ScenarioPart::Type::expectation, position.value_or("")};
-    return system.withSetting(part, bound.value ? SettingChange{key, value} : SettingChange{"during", window});
+    const builder::ScenarioPart part{builder::ScenarioPart::Type::expectation, position.value_or("")};
+    return system.withSetting(
+        part, bound.value ? editing::SettingChange{key, value} : editing::SettingChange{"during", window});
   }
   YamlNode item = empty_map();
   put(item, "metric", text_node(claim.figure.subject));
@@ -112,12 +115,12 @@ EditedText withExpectation(const SystemBuilder& system, const scene::Claim& clai
 
 bool isAbout(const scene::Claim& claim, const Scenario& scenario, const Expectation& expectation) {
   const auto measured = [&](const Expectation& figure) {
-    std::vector<NodeId> nodes = queryOf(scenario, figure).nodes;
+    std::vector<NodeId> nodes = view::queryOf(scenario, figure).nodes;
     std::erase_if(nodes, [&](NodeId node) {
       const auto group = std::ranges::find(scenario.groups, scenario.placements[index(node)].group, &Group::name);
       return !family_of(*claim.metric).concerns(*group->kind);
     });
-    return std::pair(nodes, queryOf(scenario, figure).operation);
+    return std::pair(nodes, view::queryOf(scenario, figure).operation);
   };
   return expectation.subject == claim.figure.subject && expectation.statistic == claim.figure.statistic &&
          measured(expectation) == measured(claim.figure);

@@ -5,25 +5,26 @@
 #include <string>
 #include <vector>
 
-#include "builder/new_fault.h"
-#include "presentation/claim/framing.h"
+#include "study/builder/new_fault.h"
+#include "view/claim/framing.h"
 
 namespace orrery::gui {
 
 // `before` and `after` are where the fault's bar was and is to be. Only a change of length changes the duration.
-EditedText withFaultMoved(const SystemBuilder& system, const std::string& id, TimeSpan before, TimeSpan after);
+EditedText withFaultMoved(const builder::SystemBuilder& system, const std::string& id, view::TimeSpan before,
+                          view::TimeSpan after);
 
 // A bound on the claim's figure. What is missing stays as it is.
 struct ClaimBound {
-  std::optional<TimeSpan> window;
+  std::optional<view::TimeSpan> window;
   std::optional<double> value;  // in the metric's base unit
 };
 // The bound that a line on the claim's chart stands for, with round numbers. A running total is bounded from its start.
-ClaimBound boundOfLine(const scene::Claim& claim, const scene::PlotScale& scale, TimeSpan window, double y);
+ClaimBound boundOfLine(const scene::Claim& claim, const scene::PlotScale& scale, view::TimeSpan window, double y);
 // "at least 99% from 2 s to 6 s"
 std::string boundText(const scene::Claim& claim, const ClaimBound& bound);
 // Appends the expectation, or changes the one at this position of `expect`.
-EditedText withExpectation(const SystemBuilder& system, const scene::Claim& claim, const ClaimBound& bound,
+EditedText withExpectation(const builder::SystemBuilder& system, const scene::Claim& claim, const ClaimBound& bound,
                            const std::optional<std::string>& position = {});
 // Of its item in `expect`.
 std::optional<std::string> positionOf(const YamlNode& root, const Expectation& expectation);

@@ -5,14 +5,14 @@
 #include <fmt/format.h>
 #include <QRegularExpression>
 
-#include "builder/part_form.h"
-#include "builder/references.h"
-#include "editing/branch_scenario.h"
-#include "editing/knob_values.h"
 #include "models/qt_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/language/settings.h"
+#include "study/builder/part_form.h"
+#include "study/builder/references.h"
+#include "view/actions/branch_scenario.h"
 
 namespace orrery::gui {
 
@@ -20,26 +20,26 @@ namespace {
 
 constexpr std::string_view kOriginalId = "original";
 
-EditedText reverted(const std::string& text, const std::string& variant, const SettingDifference& change) {
-  if (!change.before && change.path.starts_with(kFaultPathPrefix)) {
-    const std::string id = change.path.substr(kFaultPathPrefix.size());
+EditedText reverted(const std::string& text, const std::string& variant, const editing::SettingDifference& change) {
+  if (!change.before && change.path.starts_with(editing::kFaultPathPrefix)) {
+    const std::string id = change.path.substr(editing::kFaultPathPrefix.size());
     // What refers to the fault would go with it.
     const auto expectations = [](const std::string& one) {
       return items_at(parse_map(one).value_or(empty_map()), "expect").size();
     };
-    EditedText edited = withoutFault(text, id);
+    EditedText edited = builder::withoutFault(text, id);
     if (!edited || expectations(*edited) == expectations(text)) return edited;
     return tl::unexpected(fmt::format("an expectation refers to the fault '{}', so every variant needs it", id));
   }
-  return withOverride(text, variant, change.path, change.before ? flow_yaml(*change.before) : "");
+  return view::withOverride(text, variant, change.path, change.before ? flow_yaml(*change.before) : "");
 }
 
 }  // namespace
 
 std::vector<std::string> structureOf(const std::string& text) {
   std::vector<std::string> structure;
-  for (const ScenarioPart& part : partsOf(treeOf(text, {}).value_or(empty_map())))
-    if (part.type == ScenarioPart::Type::group || part.type == ScenarioPart::Type::link)
+  for (const builder::ScenarioPart& part : builder::partsOf(editing::treeOf(text, {}).value_or(empty_map())))
+    if (part.type == builder::ScenarioPart::Type::group || part.type == builder::ScenarioPart::Type::link)
       structure.push_back(part.name + part.link.text());
   return structure;
 }
@@ -57,17 +57,17 @@ std::string variantIdFor(const std::string& text, const std::string& title) {
 }
 
 EditedText withVariant(const std::string& text, const std::string& variant, const std::string& title,
-                       const std::vector<SettingDifference>& changes) {
+                       const std::vector<editing::SettingDifference>& changes) {
   EditedText edited = text;
-  for (const SettingDifference& change : changes)
+  for (const editing::SettingDifference& change : changes)
     if (edited) edited = reverted(*edited, variant, change);
   if (!edited) return edited;
   const YamlNode root = parse_map(*edited).value_or(empty_map());
-  const YamlNode settings = treeOf(*edited, variant).value_or(empty_map());
+  const YamlNode settings = editing::treeOf(*edited, variant).value_or(empty_map());
   YamlNode set = empty_map();
   for (const YamlNode* other : items_at(root, "variants"))
     if (text_at(*other, "id") == variant && child(*other, "set") != nullptr) set = *child(*other, "set");
-  for (const SettingDifference& change : changes) {
+  for (const editing::SettingDifference& change : changes) {
     const auto setting = find_setting(settings, change.path);
     const bool hasDefault = setting && !setting->is_optional && setting->parameter != nullptr;
     // Last, so that no earlier entry of the variant overwrites it.

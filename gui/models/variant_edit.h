@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "editing/setting_differences.h"
 #include "scenario/document/yaml_edit.h"
+#include "scenario/editing/setting_differences.h"
 
 namespace orrery::gui {
 
@@ -16,6 +16,6 @@ std::string variantIdFor(const std::string& text, const std::string& title);
 // `variant` gets the earlier values back, and a new variant runs as `variant` does now. A scenario without variants
 // also gets one for the earlier values.
 EditedText withVariant(const std::string& text, const std::string& variant, const std::string& title,
-                       const std::vector<SettingDifference>& changes);
+                       const std::vector<editing::SettingDifference>& changes);
 
 }  // namespace orrery::gui

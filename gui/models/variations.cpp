@@ -7,18 +7,18 @@
 #include <fmt/ranges.h>
 #include <QRegularExpression>
 
-#include "core/value_text.h"
-#include "experiment/planning/measures.h"
-#include "experiment/planning/values.h"
-#include "faults/fault_example.h"
+#include "base/core/value_text.h"
+#include "engine/faults/fault_example.h"
 #include "models/qt_text.h"
 #include "models/timeline_edits.h"
 #include "patterns/registry.h"
-#include "presentation/claim/sampler.h"
 #include "run/expectation_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/settings.h"
+#include "study/experiment/planning/measures.h"
+#include "study/experiment/planning/values.h"
+#include "view/claim/sampler.h"
 
 namespace orrery::gui {
 
@@ -65,14 +65,16 @@ void suggestNumbers(Variation& variation, const Parameter& parameter, const Nume
       fmt::format("{} to {} by {}", present.with(step), present.quantity(step * steps), present.quantity(step));
 }
 
-Variation variationOf(const YamlNode& root, const ScenarioPart& part, const PartForm& form, const SettingField& field) {
+Variation variationOf(const YamlNode& root, const builder::ScenarioPart& part, const builder::PartForm& form,
+                      const editing::SettingField& field) {
   const Parameter& parameter = field.parameter;
   Variation variation{fmt::format("{}: {}", form.title, field.path), form.prefix + field.path};
   std::string present = field.value.empty() ? std::string(parameter.default_text) : field.value;
   if (parameter.type == ParameterType::section) {
     const auto setting = find_setting(root, variation.path);
     const YamlNode* given = setting && !field.value.empty() ? node_at_keys(root, setting->keys) : nullptr;
-    variation.values = "none, " + (given != nullptr ? flow_yaml(*given) : startingSection(root, part, field.path));
+    variation.values =
+        "none, " + (given != nullptr ? flow_yaml(*given) : builder::startingSection(root, part, field.path));
     return variation;
   }
   if (present == "none" && field.choices.empty()) {
@@ -103,19 +105,19 @@ std::string conditionOf(const Expectation& expectation) {
   return flow_yaml(condition);
 }
 
-bool canVary(const PartForm& form, const SettingField& field) {
+bool canVary(const builder::PartForm& form, const editing::SettingField& field) {
   if (field.path.starts_with("call_defaults.")) return !field.value.empty();
   return !(form.prefix.empty() && field.path != "run_for" && field.path != "warm_up" &&
            !field.path.starts_with("network.")) &&
-         field.path != kNameField;
+         field.path != builder::kNameField;
 }
 
 std::vector<Variation> variationsOf(const YamlNode& root, const std::vector<Knob>& knobs) {
   std::vector<Variation> settings;
-  for (const ScenarioPart& part : partsOf(root)) {
-    const PartForm form = formOf(root, part);
-    for (const SettingField& field : form.fields)
-      if (canVary(form, field) && (part.type != ScenarioPart::Type::link || part.link.setting.empty()))
+  for (const builder::ScenarioPart& part : builder::partsOf(root)) {
+    const builder::PartForm form = builder::formOf(root, part);
+    for (const editing::SettingField& field : form.fields)
+      if (canVary(form, field) && (part.type != builder::ScenarioPart::Type::link || part.link.setting.empty()))
         settings.push_back(variationOf(root, part, form, field));
   }
   std::vector<Variation> all;

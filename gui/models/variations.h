@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "builder/part_form.h"
-#include "editing/stepped_value.h"
+#include "scenario/editing/stepped_value.h"
 #include "scenario/scenario.h"
+#include "study/builder/part_form.h"
 
 namespace orrery::gui {
 
@@ -18,7 +18,7 @@ struct Variation {
 
 // The knobs, and then every other setting of the groups, calls and faults. `root` is as from treeOf().
 std::vector<Variation> variationsOf(const YamlNode& root, const std::vector<Knob>& knobs);
-bool canVary(const PartForm& form, const SettingField& field);
+bool canVary(const builder::PartForm& form, const editing::SettingField& field);
 // Whether the values, as `--vary` takes them, are numbers of one unit.
 bool areNumbers(const std::string& values, const std::string& path);
 

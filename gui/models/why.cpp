@@ -1,7 +1,7 @@
 #include "models/why.h"
 
 #include "models/qt_text.h"
-#include "presentation/event_prose.h"
+#include "view/event_prose.h"
 
 namespace orrery::gui {
 
@@ -10,7 +10,7 @@ void WhyModel::show(const run_file::RunFile& file, const run_file::Chain& chain,
   lines_.clear();
   const auto add = [&](const run_file::Event& event) -> Line& {
     return lines_.emplace_back(
-        Line{event.record.id, event.record.time, proseOf(file, teller, event), qt(messageFieldsOf(event))});
+        Line{event.record.id, event.record.time, view::proseOf(file, teller, event), qt(view::messageFieldsOf(event))});
   };
   std::optional<Instant> before;
   for (int hops = 0; const run_file::Cause& cause : chain.causes) {

@@ -5,8 +5,8 @@
 
 #include <QAbstractListModel>
 
-#include "run_file/causes.h"
-#include "run_file/event_text.h"
+#include "run/run_file/causes.h"
+#include "run/run_file/event_text.h"
 
 namespace orrery::gui {
 

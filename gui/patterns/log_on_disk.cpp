@@ -5,9 +5,9 @@
 #include <functional>
 
 #include "models/qt_text.h"
-#include "patterns/leader_election/log_events.h"
+#include "parts/election/election_events.h"
+#include "parts/raft/log_events.h"
 #include "run/state_text.h"
-#include "services/election/election_events.h"
 
 namespace orrery::gui {
 

@@ -2,10 +2,10 @@
 
 #include <QPointer>
 
+#include "base/text/json.h"
+#include "base/text/quoted.h"
 #include "models/qt_text.h"
 #include "presenters/program_choices.h"
-#include "text/json.h"
-#include "text/quoted.h"
 
 namespace orrery::gui {
 

@@ -4,12 +4,12 @@
 
 #include <QPointer>
 
-#include "editing/branch_scenario.h"
-#include "editing/knob_values.h"
+#include "base/text/quoted.h"
 #include "models/qt_text.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/quoted.h"
+#include "scenario/editing/knob_values.h"
+#include "view/actions/branch_scenario.h"
 
 namespace orrery::gui {
 
@@ -186,7 +186,7 @@ const screens::RunList& Branches::runs() {
     runs_.add(
         {number,
          branch.remedied ? branch.remedied : branch.parent,
-         {branch.order.scenario.toStdString(), scenarioOfBranch(head).value_or(head.source), head.variant, head.seed},
+         {branch.order.scenario.toStdString(), view::scenarioOfBranch(head).value_or(head.source), head.variant, head.seed},
          branch.document,
          (branch.remedied ? branch.name : branch.title).toStdString()});
   }
@@ -200,7 +200,7 @@ QString spaced(const QString& change) { return QString(change).replace(QLatin1Ch
 // Empty where nothing was edited.
 QString editText(const QString& before, const RunOrder& after) {
   if (before == after.draft) return {};
-  const auto changes = settingDifferences(before.toStdString(), after.draft.toStdString(), after.variant.toStdString());
+  const auto changes = editing::settingDifferences(before.toStdString(), after.draft.toStdString(), after.variant.toStdString());
   if (changes.empty()) return Branches::tr("edited");
   const auto& [path, earlier, value] = changes.front();
   const QString first = qt(path + (!value             ? " removed"
@@ -222,11 +222,11 @@ EditSort sortOfEdit(const std::string& path) {
 Branches::Series Branches::seriesOf(int branch) const {
   const auto textOf = [this](int number) {
     const auto file = run_file::RunFile::open(path(number).toStdString());
-    return file ? scenarioOfBranch(file->head()).value_or("") : "";
+    return file ? view::scenarioOfBranch(file->head()).value_or("") : "";
   };
   const std::string variant = order(branch).variant.toStdString(), last = textOf(branch);
-  const YamlNode root = treeOf(last, variant).value_or(empty_map());
-  Series series{parentOf(branch).value_or(branch)};
+  const YamlNode root = editing::treeOf(last, variant).value_or(empty_map());
+  view::Series series{parentOf(branch).value_or(branch)};
   std::optional<EditSort> sort;
   std::string before = last;
   for (auto at = parentOf(branch); at; at = isAside(branch) ? std::nullopt : parentOf(*at)) {
@@ -234,17 +234,17 @@ Branches::Series Branches::seriesOf(int branch) const {
         documentOf(*at) != documentOf(branch))
       break;
     const std::string after = std::exchange(before, textOf(*at));
-    const auto step = settingDifferences(before, after, variant), all = settingDifferences(before, last, variant);
+    const auto step = editing::settingDifferences(before, after, variant), all = editing::settingDifferences(before, last, variant);
     if (step.empty()) continue;
     const EditSort own = structureOf(before) != structureOf(after) ? EditSort::structure : sortOfEdit(step[0].path);
-    if (!sort) series.lastPart = wordsOf(step[0], root).part;
+    if (!sort) series.lastPart = editing::wordsOf(step[0], root).part;
     if (std::exchange(sort, own).value_or(own) != own) break;
     // Edits that cancel out would compare the run with itself.
     if (all.empty()) continue;
     series.start = *at;
     series.changes.clear();
-    for (const SettingDifference& change : all)
-      if (own == EditSort::settings || own == EditSort::load) series.changes.push_back(wordsOf(change, root));
+    for (const editing::SettingDifference& change : all)
+      if (own == EditSort::settings || own == EditSort::load) series.changes.push_back(editing::wordsOf(change, root));
   }
   return series;
 }

@@ -7,12 +7,12 @@
 
 #include <QObject>
 
-#include "core/time.h"
+#include "base/core/time.h"
 #include "models/variant_edit.h"
-#include "presentation/claim/claim.h"
 #include "presenters/child_run.h"
 #include "presenters/reproduction_check.h"
 #include "screens/run_list.h"
+#include "view/claim/claim.h"
 
 namespace orrery::gui {
 
@@ -85,7 +85,7 @@ class Branches final : public QObject {
   // and links. Edits that leave the run as it is do not interrupt them.
   struct Series {
     int start = 0;                              // the branch before them; without any, the parent; of a trunk, itself
-    std::vector<DifferenceWords> changes = {};  // of settings or of the load, since `start`
+    std::vector<editing::DifferenceWords> changes = {};  // of settings or of the load, since `start`
     std::string lastPart = {};                  // that the last edit changed
   };
   Series seriesOf(int branch) const;

@@ -5,19 +5,19 @@
 #include <QFileInfo>
 #include <QPointer>
 
-#include "editing/changed_example.h"
-#include "input/installation.h"
+#include "base/input/installation.h"
+#include "base/text/quoted.h"
 #include "presenters/program_choices.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 #include "scenario/loader.h"
-#include "text/quoted.h"
+#include "view/comparison/changed_example.h"
 
 namespace orrery::gui {
 
 namespace {
 
 constexpr int kPollMs = 10;
-// The exit codes of `orrery run` that mean that there was a run: passed, failed, undecided (commands/common/exit_code.h).
+// The exit codes of `orrery run` that mean that there was a run: passed, failed, undecided (apps/cli/common/exit_code.h).
 bool isVerdict(int exitCode) { return exitCode == 0 || exitCode == 1 || exitCode == 4; }
 
 }  // namespace
@@ -45,7 +45,7 @@ RunOrder completedOrder(RunOrder order) {
   if (!source) return order;
   LoadOptions options{order.variant.toStdString(), {}};
   for (const QString& change : order.set) options.overrides.push_back(path_and_value(change.toStdString()));
-  if (const std::string text = withOriginalSetAside(*source, options); text != source->text)
+  if (const std::string text = view::withOriginalSetAside(*source, options); text != source->text)
     order.draft = QString::fromStdString(text);
   return order;
 }

@@ -36,7 +36,7 @@ struct RunOrder {
 RunOrder orderOf(const run_file::Head& head);
 // A scenario as it stands, with its own seed.
 RunOrder firstOrderOf(const QString& scenario);
-// If the order changes a shipped scenario, its draft gets the edit of editing/changed_example.h. Every run has that edit.
+// If the order changes a shipped scenario, its draft gets the edit of view/comparison/changed_example.h. Every run has that edit.
 RunOrder completedOrder(RunOrder order);
 // --variant, --set and, for a draft, --as.
 QStringList scenarioOptions(const RunOrder& order);

@@ -1,8 +1,8 @@
 #include "presenters/claims.h"
 
 #include "models/qt_text.h"
-#include "run_file/closing.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/sqlite.h"
 
 namespace orrery::gui {
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "models/job.h"
-#include "presentation/claim/framing.h"
 #include "presenters/child_run.h"
+#include "view/claim/framing.h"
 
 namespace orrery::gui {
 

@@ -1,7 +1,7 @@
 #include "presenters/comparison.h"
 
-#include "presentation/run_scenario.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
+#include "view/run_scenario.h"
 
 namespace orrery::gui {
 
@@ -14,7 +14,7 @@ tl::expected<std::unique_ptr<Comparison>, QString> Comparison::open(const QStrin
     sides[i].session = *std::move(session);
     try {
       if (const auto scenario = run_file::scenario_of(sides[i].session->file())) sides[i].show = scenario->show;
-      sides[i].marks = std::make_unique<Marks>(sides[i].session->file());
+      sides[i].marks = std::make_unique<view::Marks>(sides[i].session->file());
     } catch (const SqliteError& error) {
       return tl::unexpected(tr("%1 is damaged: %2").arg(paths[i], QString::fromUtf8(error.what())));
     }
@@ -26,8 +26,8 @@ Comparison::Comparison(std::array<Side, 2> sides) : sides_(std::move(sides)) {
   const Side& leading = sides_[1].session->end() > sides_[0].session->end() ? sides_[1] : sides_[0];
   playback_ = new Playback(*leading.session, *leading.marks, this);
   const Side& other = &leading == &sides_[0] ? sides_[1] : sides_[0];
-  playback_->setSlowMotion(slowMotionOf(leading.session->file(), leading.show),
-                           slowMotionOf(other.session->file(), other.show));
+  playback_->setSlowMotion(view::slowMotionOf(leading.session->file(), leading.show),
+                           view::slowMotionOf(other.session->file(), other.show));
   tie(*sides_[0].session, *sides_[1].session);
   tie(*sides_[1].session, *sides_[0].session);
   for (Side& side : sides_) connect(side.session.get(), &RunSession::grew, this, [this, &side] { readOn(side); });
@@ -67,9 +67,9 @@ void Comparison::lookForParting() {
     if (side.session->isRecording()) return;
   search_.start(
       [this, a = sides_[0].session->file().path(), b = sides_[1].session->file().path()] {
-        return compareRuns(a, b, [this] { return search_.isWanted(); });
+        return view::compareRuns(a, b, [this] { return search_.isWanted(); });
       },
-      [this](tl::expected<RunsCompared, std::string> result) {
+      [this](tl::expected<view::RunsCompared, std::string> result) {
         if (!result) return emit failed(QString::fromStdString(result.error()));
         found_ = *std::move(result);
         emit compared();

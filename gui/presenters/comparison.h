@@ -9,11 +9,11 @@
 #include <QObject>
 
 #include "models/job.h"
-#include "editing/runs_compared.h"
-#include "presentation/marks.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
 #include "scenario/scenario.h"
+#include "view/comparison/runs_compared.h"
+#include "view/marks.h"
 
 namespace orrery::gui {
 
@@ -23,7 +23,7 @@ class Comparison final : public QObject {
   struct Side {
     std::unique_ptr<RunSession> session;
     Show show;
-    std::unique_ptr<Marks> marks;
+    std::unique_ptr<view::Marks> marks;
   };
 
   // The error is one line.
@@ -33,7 +33,7 @@ class Comparison final : public QObject {
   // Drives the run that goes on for longer.
   Playback& playback() { return *playback_; }
   // Nothing as long as it is looked for.
-  const std::optional<RunsCompared>& found() const { return found_; }
+  const std::optional<view::RunsCompared>& found() const { return found_; }
 
  signals:
   void compared();
@@ -48,7 +48,7 @@ class Comparison final : public QObject {
   std::array<Side, 2> sides_;
   Playback* playback_ = nullptr;
   bool isFollowing_ = false;  // what moves now moves because the other did
-  std::optional<RunsCompared> found_;
+  std::optional<view::RunsCompared> found_;
   Job search_;
 };
 

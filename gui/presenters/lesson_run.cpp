@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "presentation/followed.h"
-#include "presentation/requests/history_chart.h"
-#include "presentation/run_scenario.h"
+#include "view/followed.h"
+#include "view/requests/history_chart.h"
+#include "view/run_scenario.h"
 
 namespace orrery::gui {
 
@@ -24,7 +24,7 @@ void seekInScene(RunSession& session, const lesson::Scene& scene, Instant time) 
 LessonRun::LessonRun(const std::string& path)
     : session_(openLessonSession(path)), diagrams_(requests::lesson_diagrams_of(session_->file())) {
   if (const auto scenario = run_file::scenario_of(session_->file())) show_ = scenario->show;
-  slowMotion_ = slowMotionOf(session_->file(), show_);
+  slowMotion_ = view::slowMotionOf(session_->file(), show_);
 }
 
 scene::Scene& LessonRun::stage() {
@@ -49,18 +49,18 @@ ScenePace LessonRun::paceOf(const lesson::Scene& scene) {
     return ScenePace::byChanges(from, to, source->changes());
   // More than this cannot be followed within one step.
   constexpr std::size_t kMostStretches = 40;
-  std::vector<PacedStretch> stretches;
+  std::vector<view::PacedStretch> stretches;
   for (Instant at = from; at < to && stretches.size() <= kMostStretches;) {
     const Instant next = slowMotion_.nextChange(at);
-    if (const PacedStretch* slow = slowMotion_.at(at)) stretches.push_back({at, next, slow->rate, {}, {}});
+    if (const view::PacedStretch* slow = slowMotion_.at(at)) stretches.push_back({at, next, slow->rate, {}, {}});
     at = next;
   }
   if (stretches.size() > kMostStretches) stretches.clear();
   if (scene.event != 0) {
-    EventBlocks events(session_->file());
-    const Hidden hidden(show_.hide.begin(), show_.hide.end());
-    const std::vector<PacedStretch> approach =
-        gui::paceOf(followedAround(events, RecordId{scene.event}, Duration(), hidden));
+    view::EventBlocks events(session_->file());
+    const view::Hidden hidden(show_.hide.begin(), show_.hide.end());
+    const std::vector<view::PacedStretch> approach =
+        view::paceOf(view::followedAround(events, RecordId{scene.event}, Duration(), hidden));
     if (approach.size() <= kMostStretches) stretches.insert(stretches.end(), approach.begin(), approach.end());
   }
   return ScenePace::bySlowMotion(from, to, stretches);

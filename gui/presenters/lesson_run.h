@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "models/scene_pace.h"
-#include "presentation/scene/scene.h"
 #include "presenters/run_session.h"
 #include "scenario/scenario.h"
 #include "teaching/lesson/lesson.h"
+#include "view/scene/scene.h"
 
 namespace orrery::gui {
 
@@ -34,7 +34,7 @@ class LessonRun {
   std::unique_ptr<scene::Scene> stage_;  // made on first use
   Show show_;
   std::vector<picture::Offered<picture::DiagramSource>> diagrams_;
-  SlowMotion slowMotion_;
+  view::SlowMotion slowMotion_;
 };
 
 }  // namespace orrery::gui

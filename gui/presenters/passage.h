@@ -8,7 +8,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "core/time.h"
+#include "base/core/time.h"
 #include "gif_writer.h"
 
 namespace orrery::gui {

@@ -4,17 +4,17 @@
 #include <array>
 
 #include "models/qt_text.h"
-#include "presentation/cards/phrases.h"
 #include "presenters/run_session.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::gui {
 
 namespace {
 
-constexpr std::array<Rate, 19> kRates = {
+constexpr std::array<view::Rate, 19> kRates = {
     100,     200,     500,       1'000,     2'000,     5'000,      10'000,     20'000,     50'000,     100'000,
     200'000, 500'000, 1'000'000, 2'000'000, 5'000'000, 10'000'000, 20'000'000, 50'000'000, 100'000'000};
-constexpr Rate kLife = 1'000'000;
+constexpr view::Rate kLife = 1'000'000;
 constexpr int kFrameMs = 16;
 // A frame that took longer than this is not caught up with: the run goes on from where one saw it last.
 constexpr Duration kLongestFrame = Duration::milliseconds(100);
@@ -26,7 +26,7 @@ constexpr std::int64_t kNsInMs = 1'000'000;
 
 }  // namespace
 
-Playback::Playback(RunSession& session, const Marks& marks, QObject* parent)
+Playback::Playback(RunSession& session, const view::Marks& marks, QObject* parent)
     : QObject(parent), session_(session), marks_(marks), speedStep_(stepOfLife()) {
   timer_.setTimerType(Qt::PreciseTimer);
   connect(&timer_, &QTimer::timeout, this, [this] {
@@ -35,50 +35,50 @@ Playback::Playback(RunSession& session, const Marks& marks, QObject* parent)
   });
 }
 
-std::span<const Rate> Playback::rates() { return kRates; }
+std::span<const view::Rate> Playback::rates() { return kRates; }
 
 int Playback::stepOfLife() { return static_cast<int>(std::find(kRates.begin(), kRates.end(), kLife) - kRates.begin()); }
 
-QString Playback::rateText(Rate rate) {
+QString Playback::rateText(view::Rate rate) {
   return QString::number(static_cast<double>(rate) / static_cast<double>(kLife), 'g', 2) + QStringLiteral("×");
 }
 
-Rate Playback::slowed(Rate limit) const { return std::min(rate(), std::max<Rate>(1, limit * rate() / kLife)); }
+view::Rate Playback::slowed(view::Rate limit) const { return std::min(rate(), std::max<view::Rate>(1, limit * rate() / kLife)); }
 
-const PacedStretch* Playback::slowest(Instant time) const {
+const view::PacedStretch* Playback::slowest(Instant time) const {
   if (!slowMotionOn_) return nullptr;
-  const PacedStretch* own = slowMotion_.at(time);
-  const PacedStretch* other = beside_.at(time);
+  const view::PacedStretch* own = slowMotion_.at(time);
+  const view::PacedStretch* other = beside_.at(time);
   return own == nullptr || (other != nullptr && other->rate < own->rate) ? other : own;
 }
 
-Rate Playback::effectiveRate() const {
-  const PacedStretch* stretch = slowest(session_.time());
+view::Rate Playback::effectiveRate() const {
+  const view::PacedStretch* stretch = slowest(session_.time());
   return stretch == nullptr ? rate() : slowed(stretch->rate);
 }
 
 QString Playback::slowFor() const {
   if (effectiveRate() == rate()) return {};
-  const PacedStretch* stretch = slowest(session_.time());
+  const view::PacedStretch* stretch = slowest(session_.time());
   if (stretch->message)
     return tr("%1 in flight").arg(qt(scene::phrase::spaced(session_.file().name(stretch->message->name))));
   if (!stretch->wait) return tr("waiting");
   switch (stretch->wait->what) {
-    case FollowedWait::For::patience:
+    case view::FollowedWait::For::patience:
       return tr("waiting for the %1").arg(qt(scene::phrase::timer(session_.file().name(stretch->wait->timer))));
-    case FollowedWait::For::disk: return tr("waiting for a disk sync");
-    case FollowedWait::For::work: return tr("waiting for a response");
+    case view::FollowedWait::For::disk: return tr("waiting for a disk sync");
+    case view::FollowedWait::For::work: return tr("waiting for a response");
   }
   return {};
 }
 
-std::vector<FollowedWait> Playback::waits() const { return slowMotion_.waits(session_.time()); }
+std::vector<view::FollowedWait> Playback::waits() const { return slowMotion_.waits(session_.time()); }
 
-std::optional<TimeSpan> Playback::passage() const {
+std::optional<view::TimeSpan> Playback::passage() const {
   return slowMotionOn_ ? slowMotion_.passage(session_.time()) : std::nullopt;
 }
 
-void Playback::setSlowMotion(SlowMotion slowMotion, SlowMotion beside) {
+void Playback::setSlowMotion(view::SlowMotion slowMotion, view::SlowMotion beside) {
   slowMotion_ = std::move(slowMotion);
   beside_ = std::move(beside);
   emit changed();
@@ -152,18 +152,18 @@ void Playback::stepBack() {
 
 void Playback::toNextMark() {
   pause();
-  if (const Mark* mark = marks_.after(session_.event())) session_.seekEvent(mark->event);
+  if (const view::Mark* mark = marks_.after(session_.event())) session_.seekEvent(mark->event);
 }
 
 void Playback::playToNextMark() {
-  const Mark* mark = marks_.after(session_.event());
+  const view::Mark* mark = marks_.after(session_.event());
   if (mark == nullptr && session_.time() >= session_.reached() && session_.event() == session_.last()) {
     if (!session_.isRecording()) emit askedBeyondEnd();
     return;
   }
   if (playsTo_) return mark != nullptr ? toNextMark() : toEnd();
-  const SlowMotion::Moment goal = mark != nullptr ? SlowMotion::Moment{mark->event, mark->time}
-                                                  : SlowMotion::Moment{session_.last(), session_.reached()};
+  const view::SlowMotion::Moment goal = mark != nullptr ? view::SlowMotion::Moment{mark->event, mark->time}
+                                                  : view::SlowMotion::Moment{session_.last(), session_.reached()};
   pause();
   play();
   playsTo_ = goal;
@@ -173,7 +173,7 @@ void Playback::playToNextMark() {
 
 void Playback::toPreviousMark() {
   pause();
-  if (const Mark* mark = marks_.before(session_.event()))
+  if (const view::Mark* mark = marks_.before(session_.event()))
     session_.seekEvent(mark->event);
   else
     session_.seekEvent(RecordId{});
@@ -203,8 +203,8 @@ void Playback::run(Duration wall) {
   Instant now = begin;
   // A frame may cross from one speed into another.
   while (wall > Duration()) {
-    const PacedStretch* stretch = slowest(now);
-    const Rate rate = stretch == nullptr ? std::max(this->rate(), hurry_) : slowed(stretch->rate);
+    const view::PacedStretch* stretch = slowest(now);
+    const view::Rate rate = stretch == nullptr ? std::max(this->rate(), hurry_) : slowed(stretch->rate);
     const std::int64_t product = wall.nanoseconds() * rate + rest_;
     Instant then = now + Duration::nanoseconds(product / kNsInMs);
     rest_ = product % kNsInMs;
@@ -225,7 +225,7 @@ void Playback::run(Duration wall) {
     pause();
     return session_.seekEvent(there);
   }
-  const SlowMotion::Moment* moment = slowMotionOn_ ? slowMotion_.after(session_.event()) : nullptr;
+  const view::SlowMotion::Moment* moment = slowMotionOn_ ? slowMotion_.after(session_.event()) : nullptr;
   if (moment != nullptr && moment->time <= std::min(now, session_.reached())) {
     hold_ = kHold;
     rest_ = 0;

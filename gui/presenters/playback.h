@@ -11,8 +11,8 @@
 #include <QObject>
 #include <QTimer>
 
-#include "presentation/marks.h"
-#include "presentation/slow_motion.h"
+#include "view/marks.h"
+#include "view/slow_motion.h"
 
 namespace orrery::gui {
 
@@ -22,30 +22,30 @@ class Playback final : public QObject {
   Q_OBJECT
  public:
   // The session and the marks must outlive this.
-  Playback(RunSession& session, const Marks& marks, QObject* parent = nullptr);
+  Playback(RunSession& session, const view::Marks& marks, QObject* parent = nullptr);
 
   // From slowest to fastest: 0.0001 to 100 simulated seconds a second, in steps of 1, 2, 5.
-  static std::span<const Rate> rates();
+  static std::span<const view::Rate> rates();
   static int stepOfLife();  // the position of as fast as life
   // "1x", "0.02x": one is as fast as life.
-  static QString rateText(Rate rate);
+  static QString rateText(view::Rate rate);
 
   bool isPlaying() const { return isPlaying_; }
   bool isHolding() const { return hold_ > Duration(); }
   int speedStep() const { return speedStep_; }
-  Rate rate() const { return rates()[static_cast<std::size_t>(speedStep_)]; }
+  view::Rate rate() const { return rates()[static_cast<std::size_t>(speedStep_)]; }
   // What it comes to at this moment.
-  Rate effectiveRate() const;
+  view::Rate effectiveRate() const;
   // What it is slowed down for, in few words: "RequestVote on its way"; empty where it is as fast as was chosen.
   QString slowFor() const;
   // Who waits for his disk or for a result, where that is told; and the passage around, which is shown slowly.
-  std::vector<FollowedWait> waits() const;
-  std::optional<TimeSpan> passage() const;
+  std::vector<view::FollowedWait> waits() const;
+  std::optional<view::TimeSpan> passage() const;
   bool isSlowMotionOn() const { return slowMotionOn_; }
   Duration animationTime() const { return animation_; }
 
   // `beside`: of another run that is shown with this one. Of the two the slower one holds.
-  void setSlowMotion(SlowMotion slowMotion, SlowMotion beside = {});
+  void setSlowMotion(view::SlowMotion slowMotion, view::SlowMotion beside = {});
   void setSlowMotionOn(bool on);
   void setSpeedStep(int step);
 
@@ -78,22 +78,22 @@ class Playback final : public QObject {
  private:
   void run(Duration wall);
   // nullptr where neither run is slowed down.
-  const PacedStretch* slowest(Instant time) const;
+  const view::PacedStretch* slowest(Instant time) const;
   // What was chosen holds for slow motion, too: twice as fast is twice as fast everywhere.
-  Rate slowed(Rate limit) const;
+  view::Rate slowed(view::Rate limit) const;
   // Where a step to the event pauses on the way; nothing where there is nothing to be seen.
   std::optional<Instant> halfWayTo(RecordId event, Instant from) const;
 
   RunSession& session_;
-  const Marks& marks_;
-  mutable SlowMotion slowMotion_, beside_;  // they read what they are asked for
+  const view::Marks& marks_;
+  mutable view::SlowMotion slowMotion_, beside_;  // they read what they are asked for
   bool slowMotionOn_ = true;
   bool isPlaying_ = false;
   bool selfDriven_ = true;
   int speedStep_;
-  std::optional<SlowMotion::Moment> playsTo_;
+  std::optional<view::SlowMotion::Moment> playsTo_;
   bool playsToEnd_ = false;  // of playsTo_: there is no mark before the end
-  Rate hurry_ = 0;  // at least, on the way there, where there is nothing to follow
+  view::Rate hurry_ = 0;  // at least, on the way there, where there is nothing to follow
   Duration animation_;
   Duration hold_;          // wall time for which simulated time still stands still
   std::int64_t rest_ = 0;  // of a simulated nanosecond, in millionths

@@ -5,16 +5,16 @@
 
 #include <QFileInfo>
 
-#include "experiment/planning/experiment_file.h"
-#include "experiment/planning/plan.h"
-#include "experiment/storage/stored_results.h"
-#include "input/installation.h"
-#include "kit/program_binding.h"
+#include "base/input/installation.h"
+#include "base/text/quoted.h"
 #include "models/qt_text.h"
+#include "parts/kit/program_binding.h"
 #include "presenters/child_run.h"
 #include "run/programs.h"
 #include "scenario/loader.h"
-#include "text/quoted.h"
+#include "study/experiment/planning/experiment_file.h"
+#include "study/experiment/planning/plan.h"
+#include "study/experiment/storage/stored_results.h"
 
 namespace orrery::gui {
 

@@ -10,7 +10,7 @@
 #include <QObject>
 #include <QStringList>
 
-#include "kit/program_report.h"
+#include "parts/kit/program_report.h"
 
 namespace orrery::gui {
 

@@ -5,9 +5,9 @@
 
 #include "presenters/child_run.h"
 #include "presenters/program_choices.h"
-#include "run_file/run_file.h"
-#include "run_file/sqlite.h"
-#include "run_file/versions.h"
+#include "run/run_file/run_file.h"
+#include "run/run_file/sqlite.h"
+#include "run/run_file/versions.h"
 
 namespace orrery::gui {
 

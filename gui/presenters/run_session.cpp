@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "presentation/claim/consequence.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
+#include "view/claim/consequence.h"
 
 namespace orrery::gui {
 

@@ -11,12 +11,12 @@
 #include <QString>
 #include <QTimer>
 
-#include "presentation/claim/consequence.h"
-#include "run_file/causes.h"
-#include "run_file/event_text.h"
-#include "run_file/frame.h"
-#include "run_file/run_file.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/causes.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/frame.h"
+#include "run/run_file/run_file.h"
+#include "run/run_file/sqlite.h"
+#include "view/claim/consequence.h"
 
 namespace orrery::gui {
 

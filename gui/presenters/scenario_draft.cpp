@@ -7,11 +7,11 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 
+#include "bridges/trace_import/catalog.h"
 #include "models/save_file.h"
 #include "scenario/document/text_file.h"
 #include "scenario/library.h"
 #include "scenario/migration/migration.h"
-#include "import/catalog.h"
 
 namespace orrery::gui {
 
@@ -141,7 +141,7 @@ void ScenarioDraft::finishCheck() {
 }
 
 QString ScenarioDraft::saveTo(const QString& path) {
-  if (tracing::is_trace_file(path.toStdString())) return tr("%1 holds traces: choose another name").arg(path);
+  if (trace_import::is_trace_file(path.toStdString())) return tr("%1 holds traces: choose another name").arg(path);
   QString text = text_;
   if (hasCarriageReturns_) text.replace(QLatin1Char('\n'), QLatin1String("\r\n"));
   if (QString error = saveFile(path, text.toUtf8()); !error.isEmpty()) return error;

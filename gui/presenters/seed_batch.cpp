@@ -8,11 +8,11 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
-#include "commands/common/exit_code.h"
-#include "experiment/storage/stored_results.h"
+#include "apps/cli/common/exit_code.h"
+#include "base/text/quoted.h"
 #include "models/qt_text.h"
 #include "presenters/program_choices.h"
-#include "text/quoted.h"
+#include "study/experiment/storage/stored_results.h"
 
 namespace orrery::gui {
 

@@ -5,12 +5,12 @@
 #include <QStandardPaths>
 #include <nlohmann/json.hpp>
 
-#include "input/installation.h"
+#include "base/input/installation.h"
 #include "models/qt_text.h"
-#include "presentation/thumbnail.h"
 #include "scenario/document/text_file.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
+#include "view/thumbnail.h"
 
 namespace orrery::picture {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Point, x, y)

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "models/job.h"
-#include "presentation/picture.h"
 #include "presenters/child_run.h"
+#include "view/picture.h"
 
 namespace orrery::gui {
 

@@ -1,6 +1,6 @@
 #include "presenters/workspace.h"
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::gui {
 

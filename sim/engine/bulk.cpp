@@ -6,7 +6,7 @@
 #include <simgrid/s4u.hpp>
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "core/hash.h"
+#include "base/core/hash.h"
 
 namespace orrery {
 

@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/network_spec.h"
-#include "core/world_control.h"
+#include "base/core/ids.h"
+#include "base/core/network_spec.h"
+#include "base/core/world_control.h"
 
 namespace orrery {
 

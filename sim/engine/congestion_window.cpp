@@ -5,7 +5,7 @@
 
 #include <sleef.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 namespace {

@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/network_spec.h"
+#include "base/core/network_spec.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "core/context.h"
+#include "base/core/context.h"
 
 namespace orrery {
 

@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/distribution.h"
-#include "core/log_compaction.h"
-#include "core/random.h"
-#include "core/record.h"
+#include "base/core/distribution.h"
+#include "base/core/log_compaction.h"
+#include "base/core/random.h"
+#include "base/core/record.h"
 #include "engine/fabric.h"
 
 namespace orrery {

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/ring.h"
+#include "base/core/ring.h"
 #include "engine/event.h"
 
 namespace orrery {

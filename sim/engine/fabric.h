@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "core/time.h"
+#include "base/core/time.h"
 #include "engine/event_queue.h"
 #include "engine/platform.h"
 

@@ -5,7 +5,7 @@
 #include <queue>
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -1,6 +1,6 @@
 #include "engine/idle_platform.h"
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "core/load_sample.h"
+#include "base/core/load_sample.h"
 #include "engine/fabric.h"
 #include "engine/platform.h"
 #include "engine/record_log.h"

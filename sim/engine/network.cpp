@@ -4,8 +4,8 @@
 #include <cmath>
 #include <utility>
 
-#include "core/check.h"
-#include "core/hash.h"
+#include "base/core/check.h"
+#include "base/core/hash.h"
 
 namespace orrery {
 

@@ -8,14 +8,14 @@
 #include <utility>
 #include <vector>
 
-#include "core/context.h"
-#include "core/flat_table.h"
-#include "core/life_cycle.h"
-#include "core/message.h"
-#include "core/network_spec.h"
-#include "core/random.h"
-#include "core/record.h"
-#include "core/slab.h"
+#include "base/core/context.h"
+#include "base/core/flat_table.h"
+#include "base/core/life_cycle.h"
+#include "base/core/message.h"
+#include "base/core/network_spec.h"
+#include "base/core/random.h"
+#include "base/core/record.h"
+#include "base/core/slab.h"
 #include "engine/conditions.h"
 #include "engine/fabric.h"
 #include "engine/peer_table.h"

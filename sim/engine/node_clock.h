@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/ids.h"
+#include "base/core/ids.h"
 
 namespace orrery {
 

@@ -15,8 +15,8 @@
 
 #include <tl/expected.hpp>
 
-#include "core/network_spec.h"
-#include "core/time.h"
+#include "base/core/network_spec.h"
+#include "base/core/time.h"
 #include "engine/closed_routes.h"
 
 namespace orrery {

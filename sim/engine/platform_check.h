@@ -5,7 +5,7 @@
 #include <cmath>
 #include <string>
 
-#include "core/network_spec.h"
+#include "base/core/network_spec.h"
 
 namespace orrery {
 

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/network_spec.h"
-#include "core/time.h"
+#include "base/core/network_spec.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "input/xml_document.h"
+#include "base/input/xml_document.h"
 
 namespace orrery {
 namespace {

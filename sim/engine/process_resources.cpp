@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/resource_events.h"
+#include "base/core/resource_events.h"
 #include "engine/world_context.h"
 #include "engine/world_impl.h"
 

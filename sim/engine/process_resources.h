@@ -1,14 +1,14 @@
 // The processors and memory of one supervised process, over all its restarts. Several nodes can share it; the first is
 // its owner, whose cores and limits apply. It ends the work timers of these nodes, kills the owner when memory runs
-// out, and makes the Records of core/resource_events.h.
+// out, and makes the Records of base/core/resource_events.h.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <vector>
 
-#include "core/load_sample.h"
-#include "core/observed.h"
+#include "base/core/load_sample.h"
+#include "base/core/observed.h"
 #include "engine/processor.h"
 
 namespace orrery {

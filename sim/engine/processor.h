@@ -10,7 +10,7 @@
 #include <optional>
 #include <utility>
 
-#include "core/resource_spec.h"
+#include "base/core/resource_spec.h"
 
 namespace orrery {
 

@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/call_log.h"
-#include "core/recent_records.h"
-#include "core/sink.h"
-#include "core/witness.h"
+#include "base/core/call_log.h"
+#include "base/core/recent_records.h"
+#include "base/core/sink.h"
+#include "base/core/witness.h"
 
 namespace orrery {
 

@@ -12,7 +12,7 @@
 #include <tuple>
 #include <vector>
 
-#include "core/context.h"
+#include "base/core/context.h"
 #include "engine/congestion_window.h"
 #include "engine/fair_shares.h"
 #include "engine/links.h"

@@ -2,7 +2,7 @@
 // queues as they have messages at one time.
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "engine/send_queues.h"
 
 namespace orrery {

@@ -8,9 +8,9 @@
 #include <optional>
 #include <vector>
 
-#include "core/value_text.h"
-#include "input/operating_system.h"
-#include "text/words.h"
+#include "base/core/value_text.h"
+#include "base/input/operating_system.h"
+#include "base/text/words.h"
 
 namespace orrery {
 namespace {

@@ -9,7 +9,7 @@
 #include <simgrid/forward.h>
 #include <simgrid/kernel/resource/Model.hpp>
 
-#include "core/time.h"
+#include "base/core/time.h"
 #include "engine/platform.h"
 
 namespace orrery {

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "input/installation.h"
+#include "base/input/installation.h"
 
 namespace orrery {
 

@@ -9,7 +9,7 @@
 #include <sys/types.h>
 #include <tl/expected.hpp>
 
-#include "core/network_spec.h"
+#include "base/core/network_spec.h"
 #include "engine/platform.h"
 #include "engine/simgrid_engine.h"
 

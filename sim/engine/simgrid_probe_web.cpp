@@ -3,13 +3,13 @@
 #include <filesystem>
 #include <simgrid/s4u.hpp>
 
-#include "core/check.h"
+#include "base/core/check.h"
+#include "base/input/platform_text.h"
+#include "base/text/text_encoding.h"
 #include "engine/platform_units.h"
 #include "engine/simgrid_message.h"
 #include "engine/simgrid_probe.h"
 #include "engine/simgrid_version.h"
-#include "input/platform_text.h"
-#include "text/text_encoding.h"
 
 namespace orrery {
 namespace {

@@ -6,10 +6,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/name.h"
-#include "core/sink.h"
-#include "core/time.h"
+#include "base/core/ids.h"
+#include "base/core/name.h"
+#include "base/core/sink.h"
+#include "base/core/time.h"
 #include "engine/fabric.h"
 #include "engine/node_clock.h"
 

@@ -10,13 +10,13 @@
 
 #include <tl/expected.hpp>
 
-#include "core/life_cycle.h"
-#include "core/network_spec.h"
-#include "core/node.h"
-#include "core/program_world.h"
-#include "core/resource_spec.h"
-#include "core/sink.h"
-#include "core/witness.h"
+#include "base/core/life_cycle.h"
+#include "base/core/network_spec.h"
+#include "base/core/node.h"
+#include "base/core/program_world.h"
+#include "base/core/resource_spec.h"
+#include "base/core/sink.h"
+#include "base/core/witness.h"
 
 namespace orrery {
 

@@ -1,6 +1,6 @@
 #include "engine/world_context.h"
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // The Context that the World hands to its nodes: one object, lent to whichever node's handler is running.
 #pragma once
 
-#include "core/external_service.h"
+#include "base/core/external_service.h"
 #include "engine/world_impl.h"
 
 namespace orrery {

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "engine/world_context.h"
 #include "engine/world_impl.h"
 

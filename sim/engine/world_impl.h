@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
-#include "core/call_log.h"
-#include "core/log_holds.h"
-#include "core/slab.h"
-#include "core/supervised_process.h"
+#include "base/core/call_log.h"
+#include "base/core/log_holds.h"
+#include "base/core/slab.h"
+#include "base/core/supervised_process.h"
 #include "engine/connection_table.h"
 #include "engine/disk.h"
 #include "engine/fabric.h"

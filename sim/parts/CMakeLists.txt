@@ -1,4 +1,4 @@
-file(GLOB moves RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */*moves.cpp)  # sim/analysis/moves compiles them
+file(GLOB moves RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */*moves.cpp)  # sim/study/moves compiles them
 orrery_library(services hot EXCEPT ${moves}
   LINKS orrery_kit
   PRIVATE_LINKS PkgConfig::sleef PkgConfig::xxhash)

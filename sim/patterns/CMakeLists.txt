@@ -3,7 +3,7 @@
 file(GLOB patterns RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS */*.cpp */*/*.cpp)
 file(GLOB raft RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS leader_election/raft*.cpp)
 list(REMOVE_ITEM patterns ${raft})
-list(FILTER patterns EXCLUDE REGEX "moves[.]cpp$")  # sim/analysis/moves compiles them
+list(FILTER patterns EXCLUDE REGEX "moves[.]cpp$")  # sim/study/moves compiles them
 orrery_library(raft hot SOURCES ${raft} LINKS orrery_services)
 orrery_library(patterns warm SOURCES services.cpp ${patterns} LINKS orrery_raft orrery_services)
 foreach(pattern cqrs leader_election publish_subscribe sharding)

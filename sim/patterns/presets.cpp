@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
+#include "base/text/words.h"
+#include "parts/calls/policies.h"
 #include "patterns/registry.h"
-#include "services/calls/policies.h"
-#include "text/words.h"
 
 namespace orrery {
 

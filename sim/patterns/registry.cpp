@@ -5,17 +5,17 @@
 #include <unordered_map>
 #include <vector>
 
-#include "core/check.h"
-#include "core/flat_table.h"
-#include "core/life_cycle.h"
-#include "faults/fault_effects.h"
-#include "kit/measure_traffic.h"
+#include "base/core/check.h"
+#include "base/core/flat_table.h"
+#include "base/core/life_cycle.h"
+#include "engine/faults/fault_effects.h"
+#include "parts/coordination/config_watcher.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/kit/measure_traffic.h"
+#include "parts/metrics/fault_delays.h"
+#include "parts/server/starting_state.h"
 #include "patterns/presets.h"
-#include "services/coordination/config_watcher.h"
-#include "services/deployment/deployment_events.h"
-#include "services/deployment/deployment_settings.h"
-#include "services/metrics/fault_delays.h"
-#include "services/server/starting_state.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // Lookups over all patterns. Generic code learns about a pattern here, never from the pattern's own headers.
 #pragma once
 
-#include "kit/pattern.h"
+#include "parts/kit/pattern.h"
 
 namespace orrery {
 

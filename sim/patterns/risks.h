@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

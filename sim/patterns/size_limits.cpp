@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

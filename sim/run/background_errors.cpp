@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "findings/span_evidence.h"
+#include "parts/protocol/service_events.h"
 #include "patterns/registry.h"
-#include "services/protocol/service_events.h"
+#include "run/findings/span_evidence.h"
 
 namespace orrery {
 

@@ -5,9 +5,9 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "findings/text.h"
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "run/checks.h"
+#include "run/findings/text.h"
 #include "run/goals.h"
 #include "run/idle_faults.h"
 

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "base/text/percent.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/metrics/load_metrics.h"
 #include "patterns/registry.h"
 #include "run/text_table.h"
-#include "services/deployment/deployment_settings.h"
-#include "services/metrics/load_metrics.h"
-#include "text/percent.h"
 
 namespace orrery {
 

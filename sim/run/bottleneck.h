@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "parts/metrics/link_metrics.h"
 #include "run/metrics.h"
 #include "run/result.h"
 #include "run/terminal.h"
 #include "scenario/scenario.h"
-#include "services/metrics/link_metrics.h"
 
 namespace orrery {
 

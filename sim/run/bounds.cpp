@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "input/input_report.h"
+#include "base/core/check.h"
+#include "base/input/input_report.h"
 #include "run/expectation_text.h"
 #include "run/metrics.h"
 

@@ -4,11 +4,11 @@
 #include <optional>
 #include <string>
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
+#include "parts/metrics/figure_range.h"
 #include "run/verdict.h"
 #include "run/watch.h"
 #include "scenario/scenario.h"
-#include "services/metrics/figure_range.h"
 
 namespace orrery {
 

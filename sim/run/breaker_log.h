@@ -4,9 +4,9 @@
 #include <map>
 #include <vector>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
+#include "parts/calls/breaker/breaker_history.h"
 #include "run/result.h"
-#include "services/calls/breaker/breaker_history.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kit/story_clock.h"
+#include "parts/kit/story_clock.h"
 #include "run/expectation_text.h"
 #include "scenario/checks/group_checks.h"
 

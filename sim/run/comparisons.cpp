@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
+#include "base/text/percent.h"
 #include "patterns/registry.h"
 #include "run/bounds.h"
 #include "run/expectation_text.h"
-#include "text/percent.h"
 
 namespace orrery {
 

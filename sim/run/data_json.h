@@ -3,7 +3,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "services/metrics/data_report.h"
+#include "parts/metrics/data_report.h"
 
 namespace orrery {
 

@@ -8,11 +8,11 @@
 
 #include <fmt/format.h>
 
-#include "kit/nothing_lost.h"
-#include "ledger/topology.h"
+#include "parts/kit/nothing_lost.h"
 #include "patterns/risks.h"
 #include "run/harm_acceptance.h"
 #include "run/invariants.h"
+#include "run/ledger/topology.h"
 #include "scenario/checks/group_checks.h"
 
 namespace orrery {

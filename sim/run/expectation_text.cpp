@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

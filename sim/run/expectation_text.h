@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "core/record.h"
-#include "kit/metric.h"
+#include "base/core/record.h"
+#include "parts/kit/metric.h"
 #include "run/metrics.h"
 #include "run/verdict.h"
 #include "run/watch.h"

@@ -6,15 +6,15 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "kit/story_clock.h"
+#include "base/core/check.h"
+#include "parts/kit/story_clock.h"
+#include "parts/metrics/link_metrics.h"
+#include "parts/metrics/operation_metrics.h"
 #include "patterns/registry.h"
 #include "run/bounds.h"
 #include "run/expectation_text.h"
 #include "run/watch_event.h"
 #include "run/watch_state.h"
-#include "services/metrics/link_metrics.h"
-#include "services/metrics/operation_metrics.h"
 
 namespace orrery {
 

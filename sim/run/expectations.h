@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 #include "run/metrics.h"
 #include "run/state_view.h"
 #include "run/verdict.h"

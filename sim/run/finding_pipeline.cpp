@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "findings/clauses.h"
-#include "findings/diagnosis.h"
-#include "findings/text.h"
-#include "findings/thresholds.h"
+#include "run/findings/clauses.h"
+#include "run/findings/diagnosis.h"
+#include "run/findings/text.h"
+#include "run/findings/thresholds.h"
 #include "run/idle_faults.h"
 #include "scenario/pods.h"
 

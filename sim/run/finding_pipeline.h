@@ -1,11 +1,11 @@
-// Passes a run through the stages of sim/findings.
+// Passes a run through the stages of sim/run/findings.
 #pragma once
 
 #include <vector>
 
-#include "findings/signals.h"
-#include "ledger/losses.h"
+#include "run/findings/signals.h"
 #include "run/harm_metrics.h"
+#include "run/ledger/losses.h"
 #include "run/run.h"
 
 namespace orrery {

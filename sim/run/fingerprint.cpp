@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
 #include "run/outline.h"
 #include "scenario/expectations/read_expectations.h"

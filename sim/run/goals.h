@@ -1,5 +1,6 @@
 // A goal is an expectation that the owner of a system wants to hold. The other expectations are demonstrations: they
-// pin the story of an example. The verdict judges both. editing/changed_example.h takes demonstrations out of a text.
+// pin the story of an example. The verdict judges both. view/comparison/changed_example.h takes demonstrations out of a
+// text.
 #pragma once
 
 #include "scenario/scenario.h"

@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <tuple>
 
-#include "findings/incident.h"
-#include "findings/paths.h"
-#include "findings/text.h"
-#include "kit/node_kind.h"
-#include "kit/nothing_lost.h"
-#include "kit/store_operations.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/nothing_lost.h"
+#include "parts/kit/store_operations.h"
 #include "patterns/risks.h"
 #include "run/data_verdict.h"
+#include "run/findings/incident.h"
+#include "run/findings/paths.h"
+#include "run/findings/text.h"
 #include "run/harm_watch.h"
 
 namespace orrery {

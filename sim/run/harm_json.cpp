@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "findings/text.h"
+#include "run/findings/text.h"
 #include "run/harm_watch.h"
 #include "run/outcome.h"
 

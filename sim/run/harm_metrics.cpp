@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "parts/metrics/staleness_metrics.h"
 #include "patterns/registry.h"
 #include "scenario/expectations/read_sentence.h"
-#include "services/metrics/staleness_metrics.h"
 
 namespace orrery {
 

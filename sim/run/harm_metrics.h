@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "findings/incident.h"
+#include "run/findings/incident.h"
 #include "run/metrics.h"
 
 namespace orrery {

@@ -8,11 +8,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "input/input_report.h"
-#include "kit/captions.h"
-#include "kit/phrase_text.h"
+#include "base/input/input_report.h"
+#include "parts/kit/captions.h"
+#include "parts/kit/phrase_text.h"
+#include "parts/metrics/data_report.h"
 #include "patterns/registry.h"
-#include "services/metrics/data_report.h"
 
 namespace orrery {
 

@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "findings/incident.h"
-#include "findings/text.h"
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
 #include "patterns/risks.h"
+#include "run/findings/incident.h"
+#include "run/findings/text.h"
 #include "scenario/expectations/warm_up.h"
 
 namespace orrery {

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "faults/fault.h"
-#include "input/input_report.h"
+#include "base/core/check.h"
+#include "base/input/input_report.h"
+#include "engine/faults/fault.h"
 #include "patterns/registry.h"
 
 namespace orrery {

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "core/life_cycle.h"
+#include "base/core/life_cycle.h"
+#include "parts/deployment/deployment_events.h"
 #include "patterns/registry.h"
-#include "services/deployment/deployment_events.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 #include "run/story_line.h"
 
 namespace orrery {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "core/sink.h"
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
+#include "base/core/sink.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
 #include "run/expectations.h"
 #include "scenario/checks/group_checks.h"
 #include "scenario/scenario.h"

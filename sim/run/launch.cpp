@@ -24,11 +24,11 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "core/check.h"
+#include "base/core/check.h"
+#include "base/text/json.h"
 #include "engine/platform.h"
 #include "engine/simgrid_module.h"
 #include "run/child_process.h"
-#include "text/json.h"
 
 // Defined only in a build that records a profile (targets.cmake). They run at exit(), but not at _exit().
 [[gnu::weak]] void write_profile() __asm__("__gcov_dump");

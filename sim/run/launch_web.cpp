@@ -6,8 +6,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/text/json.h"
 #include "run/child_process.h"
-#include "text/json.h"
 
 // Returns a copy of the JSON text that `function` returned, or of {"died": reason}. The caller frees it.
 extern "C" char* orrery_isolated(const char* (*function)(const void*), const void* argument);

@@ -1,6 +1,6 @@
 #include "run/measure_queries.h"
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "run/expectations.h"
 
 namespace orrery {

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "faults/fault_times.h"
+#include "engine/faults/fault_times.h"
 #include "run/metrics.h"
 #include "run/result.h"
 #include "scenario/scenario.h"

@@ -5,15 +5,15 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/time.h"
-#include "kit/measure_events.h"
+#include "base/core/check.h"
+#include "base/core/time.h"
+#include "base/text/percent.h"
+#include "parts/kit/measure_events.h"
+#include "parts/metrics/data_report.h"
+#include "parts/metrics/link_metrics.h"
+#include "parts/metrics/load_metrics.h"
+#include "parts/metrics/operation_metrics.h"
 #include "patterns/registry.h"
-#include "services/metrics/data_report.h"
-#include "services/metrics/link_metrics.h"
-#include "services/metrics/load_metrics.h"
-#include "services/metrics/operation_metrics.h"
-#include "text/percent.h"
 
 namespace orrery {
 

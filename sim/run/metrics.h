@@ -8,12 +8,12 @@
 #include <tuple>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/sink.h"
-#include "kit/captions.h"
-#include "kit/measure.h"
-#include "kit/metric.h"
-#include "services/metrics/figure_range.h"
+#include "base/core/flat_table.h"
+#include "base/core/sink.h"
+#include "parts/kit/captions.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/metric.h"
+#include "parts/metrics/figure_range.h"
 
 namespace orrery {
 
@@ -21,7 +21,7 @@ struct DataReport;
 
 struct MetricQuery {
   const Metric* metric = nullptr;
-  std::string statistic;  // of a histogram, a name of core/statistic.h; otherwise empty
+  std::string statistic;  // of a histogram, a name of base/core/statistic.h; otherwise empty
   std::vector<NodeId> nodes;
   Window window;
   const SystemGraph* system = nullptr;

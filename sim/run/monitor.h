@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "core/sink.h"
-#include "kit/metric_guards.h"
+#include "base/core/sink.h"
+#include "parts/kit/metric_guards.h"
 #include "run/metrics.h"
 #include "scenario/expectations/metric_guard_text.h"
 

@@ -7,10 +7,10 @@
 
 #include <fmt/ranges.h>
 
-#include "core/check.h"
-#include "findings/text.h"
-#include "kit/node_kind.h"
+#include "base/core/check.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/registry.h"
+#include "run/findings/text.h"
 #include "run/harm_watch.h"
 
 namespace orrery {

@@ -4,8 +4,8 @@
 #include <cmath>
 #include <map>
 
-#include "core/check.h"
-#include "kit/captions.h"
+#include "base/core/check.h"
+#include "parts/kit/captions.h"
 
 namespace orrery {
 

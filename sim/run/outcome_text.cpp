@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "run/outcome.h"
 
 namespace orrery {

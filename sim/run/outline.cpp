@@ -7,15 +7,15 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "findings/text.h"
+#include "base/core/check.h"
+#include "base/text/percent.h"
 #include "patterns/registry.h"
 #include "run/expectation_text.h"
 #include "run/expectations.h"
+#include "run/findings/text.h"
 #include "run/phases.h"
 #include "run/text_table.h"
 #include "scenario/expectations/warm_up.h"
-#include "text/percent.h"
 
 namespace orrery {
 

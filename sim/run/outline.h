@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "faults/fault_times.h"
+#include "engine/faults/fault_times.h"
 #include "run/fault_names.h"
 #include "run/metrics.h"
 #include "run/result.h"

@@ -5,8 +5,8 @@
 #include <set>
 #include <string_view>
 
-#include "faults/fault_strikes.h"
-#include "kit/node_kind.h"
+#include "engine/faults/fault_strikes.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/registry.h"
 #include "run/summary_queries.h"
 

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "faults/fault_times.h"
-#include "kit/window.h"
+#include "engine/faults/fault_times.h"
+#include "parts/kit/window.h"
 #include "run/metrics.h"
 #include "run/result.h"
 #include "scenario/scenario.h"

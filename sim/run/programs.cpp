@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "kit/program_binding.h"
-#include "kit/story_clock.h"
+#include "base/core/value_text.h"
+#include "parts/kit/program_binding.h"
+#include "parts/kit/story_clock.h"
 #include "run/fingerprint.h"
 
 namespace orrery {

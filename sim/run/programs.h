@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "kit/program_host.h"
+#include "parts/kit/program_host.h"
 #include "run/result.h"
 #include "scenario/scenario.h"
 

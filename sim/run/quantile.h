@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <span>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
-#include "kit/story_clock.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "parts/kit/story_clock.h"
 #include "run/bottleneck.h"
 #include "run/report_data.h"
 #include "run/report_end.h"

@@ -10,9 +10,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "findings/text.h"
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
+#include "run/findings/text.h"
 #include "run/text_table.h"
 
 namespace orrery {

@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "kit/story_clock.h"
+#include "base/core/value_text.h"
+#include "parts/kit/story_clock.h"
 #include "run/comparisons.h"
 #include "run/expectation_text.h"
-#include "findings/text.h"
+#include "run/findings/text.h"
 #include "run/idle_faults.h"
 #include "run/report_data.h"
 #include "run/report_phases.h"

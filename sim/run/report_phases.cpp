@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "kit/story_clock.h"
+#include "base/core/value_text.h"
+#include "parts/kit/story_clock.h"
 #include "run/text_table.h"
 
 namespace orrery {

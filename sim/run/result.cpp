@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "patterns/registry.h"
 #include "run/data_json.h"
 #include "run/finding_pipeline.h"

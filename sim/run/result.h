@@ -9,12 +9,12 @@
 #include <nlohmann/json_fwd.hpp>
 #include <tl/expected.hpp>
 
-#include "kit/histogram.h"
-#include "kit/program_report.h"
+#include "parts/kit/histogram.h"
+#include "parts/kit/program_report.h"
+#include "parts/metrics/data_report.h"
 #include "run/expectations.h"
-#include "findings/finding.h"
+#include "run/findings/finding.h"
 #include "run/story.h"
-#include "services/metrics/data_report.h"
 
 namespace orrery {
 

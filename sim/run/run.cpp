@@ -8,13 +8,14 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/log_holds.h"
+#include "base/core/check.h"
+#include "base/core/log_holds.h"
+#include "engine/faults/fault_schedule.h"
 #include "engine/platform.h"
 #include "engine/simgrid_module.h"
 #include "engine/world.h"
-#include "faults/fault_schedule.h"
-#include "ledger/ledger.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/metrics/operation_metrics.h"
 #include "patterns/registry.h"
 #include "run/bottleneck.h"
 #include "run/breaker_log.h"
@@ -25,6 +26,7 @@
 #include "run/harm_watch.h"
 #include "run/idle_faults.h"
 #include "run/invariants.h"
+#include "run/ledger/ledger.h"
 #include "run/measure_queries.h"
 #include "run/metrics.h"
 #include "run/monitor.h"
@@ -32,12 +34,10 @@
 #include "run/programs.h"
 #include "run/story.h"
 #include "run/summary_queries.h"
+#include "run/supervisor/control_plane.h"
 #include "run/unmodelled_watch.h"
 #include "scenario/expectations/read_expectations.h"
 #include "scenario/faults/fault_plan.h"
-#include "services/deployment/deployment_settings.h"
-#include "services/metrics/operation_metrics.h"
-#include "supervisor/control_plane.h"
 
 namespace orrery {
 

@@ -9,7 +9,7 @@
 
 #include <tl/expected.hpp>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 #include "run/outline.h"
 #include "run/result.h"
 #include "scenario/scenario.h"

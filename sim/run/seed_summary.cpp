@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "input/input_report.h"
+#include "base/core/check.h"
+#include "base/input/input_report.h"
 #include "run/phases.h"
 #include "run/quantile.h"
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "services/deployment/phase.h"
+#include "parts/deployment/phase.h"
 
 namespace orrery {
 

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/record.h"
-#include "core/sink.h"
-#include "faults/selector.h"
+#include "base/core/record.h"
+#include "base/core/sink.h"
+#include "engine/faults/selector.h"
 
 namespace orrery {
 

@@ -8,17 +8,17 @@
 
 #include <fmt/format.h>
 
-#include "core/life_cycle.h"
-#include "core/value_text.h"
-#include "faults/selector.h"
-#include "kit/phrase_text.h"
+#include "base/core/life_cycle.h"
+#include "base/core/value_text.h"
+#include "engine/faults/selector.h"
+#include "parts/calls/call_events.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/kit/phrase_text.h"
 #include "patterns/registry.h"
 #include "run/instance_story.h"
 #include "run/name_list.h"
 #include "run/run.h"
 #include "run/state_text.h"
-#include "services/calls/call_events.h"
-#include "services/deployment/deployment_events.h"
 
 namespace orrery {
 

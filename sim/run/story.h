@@ -12,16 +12,16 @@
 #include <string_view>
 #include <vector>
 
-#include "core/observed.h"
-#include "core/sink.h"
-#include "kit/pattern_narrator.h"
-#include "kit/story_clock.h"
+#include "base/core/observed.h"
+#include "base/core/sink.h"
+#include "parts/calls/breaker/reached_rates.h"
+#include "parts/kit/pattern_narrator.h"
+#include "parts/kit/story_clock.h"
+#include "parts/metrics/outages.h"
+#include "parts/metrics/read_ages.h"
+#include "parts/metrics/retries.h"
 #include "run/background_errors.h"
 #include "run/story_line.h"
-#include "services/calls/breaker/reached_rates.h"
-#include "services/metrics/outages.h"
-#include "services/metrics/read_ages.h"
-#include "services/metrics/retries.h"
 
 namespace orrery {
 

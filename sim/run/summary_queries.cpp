@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "kit/measure_traffic.h"
+#include "parts/kit/measure_traffic.h"
 #include "patterns/registry.h"
 #include "scenario/expectations/warm_up.h"
 

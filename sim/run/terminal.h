@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/observed.h"
-#include "text/wrapped_text.h"
+#include "base/core/observed.h"
+#include "base/text/wrapped_text.h"
 #include "run/verdict.h"
 
 namespace orrery {

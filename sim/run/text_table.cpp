@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
+#include "base/text/percent.h"
 #include "patterns/registry.h"
 #include "run/terminal.h"
-#include "text/percent.h"
 
 namespace orrery {
 

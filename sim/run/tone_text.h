@@ -4,7 +4,7 @@
 #include <optional>
 #include <string_view>
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery {
 

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
+#include "base/text/words.h"
 #include "patterns/presets.h"
 #include "scenario/scenario.h"
-#include "text/words.h"
 
 namespace orrery {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "kit/metric.h"
-#include "services/metrics/figure_range.h"
+#include "parts/kit/metric.h"
+#include "parts/metrics/figure_range.h"
 
 namespace orrery {
 

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "core/record.h"
-#include "kit/window.h"
+#include "base/core/record.h"
+#include "parts/kit/window.h"
 #include "run/state_view.h"
 #include "run/verdict.h"
 

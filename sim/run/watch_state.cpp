@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "kit/story_clock.h"
+#include "parts/kit/story_clock.h"
 #include "run/bounds.h"
 #include "run/state_text.h"
 

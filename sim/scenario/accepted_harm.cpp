@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "text/words.h"
+#include "base/text/words.h"
 
 namespace orrery {
 

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
 #include "scenario/migration/old_names.h"
 
 namespace orrery {

@@ -1,8 +1,8 @@
 #include "scenario/idle_removal.h"
 
+#include "base/text/quoted.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/quoted.h"
 
 namespace orrery {
 

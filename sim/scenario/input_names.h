@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "input/input_files.h"
+#include "base/input/input_files.h"
 #include "scenario/loader.h"
 
 namespace orrery {

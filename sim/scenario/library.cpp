@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "input/installation.h"
+#include "base/core/value_text.h"
+#include "base/input/installation.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 

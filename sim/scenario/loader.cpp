@@ -7,8 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "input/input_files.h"
+#include "base/core/value_text.h"
+#include "base/input/input_files.h"
+#include "base/text/quoted.h"
 #include "scenario/checks/idle_report.h"
 #include "scenario/document/python_spellings.h"
 #include "scenario/document/text_file.h"
@@ -29,7 +30,6 @@
 #include "scenario/read_scenario.h"
 #include "scenario/stored_text.h"
 #include "scenario/system/derived_settings.h"
-#include "text/quoted.h"
 
 namespace orrery {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "services/deployment/deployment_settings.h"
+#include "parts/deployment/deployment_settings.h"
 
 namespace orrery {
 

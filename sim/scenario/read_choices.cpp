@@ -5,13 +5,13 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "input/data_files.h"
+#include "base/core/value_text.h"
+#include "base/input/data_files.h"
+#include "parts/calls/breaker/counting_breaker.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/apply_presets.h"
 #include "scenario/migration/old_names.h"
 #include "scenario/picture_name.h"
-#include "services/calls/breaker/counting_breaker.h"
 
 namespace orrery {
 namespace {

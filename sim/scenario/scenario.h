@@ -6,15 +6,15 @@
 #include <string>
 #include <vector>
 
-#include "core/network_spec.h"
-#include "core/parameters.h"
-#include "core/time.h"
-#include "faults/fault.h"
-#include "faults/nemesis.h"
-#include "faults/selector.h"
-#include "input/recognised_input.h"
-#include "kit/metric.h"
-#include "kit/node_kind.h"
+#include "base/core/network_spec.h"
+#include "base/core/parameters.h"
+#include "base/core/time.h"
+#include "base/input/recognised_input.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/nemesis.h"
+#include "engine/faults/selector.h"
+#include "parts/kit/metric.h"
+#include "parts/kit/node_kind.h"
 #include "scenario/accepted_harm.h"
 #include "scenario/diagnostics.h"
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "input/input_files.h"
+#include "base/input/input_files.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/language/stored_settings.h"
 

@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "editing/branch_scenario.h"
 #include "patterns/registry.h"
 #include "run/bottleneck.h"
 #include "run/checks.h"
@@ -19,6 +18,7 @@
 #include "run/run.h"
 #include "run/seed_summary.h"
 #include "screens/words.h"
+#include "view/actions/branch_scenario.h"
 
 namespace orrery::screens {
 

@@ -9,8 +9,8 @@
 
 #include <tl/expected.hpp>
 
-#include "builder/part_form.h"
-#include "core/time.h"
+#include "base/core/time.h"
+#include "study/builder/part_form.h"
 #include "teaching/challenge/challenge.h"
 
 namespace orrery::screens {
@@ -83,8 +83,8 @@ class Editable {
   virtual Placements connections(const std::string& group, const std::string& target) const = 0;
 
   // These take one of items(). Each field has its label, or else a path that reads as one.
-  virtual gui::PartForm form(const Item& item) const = 0;
-  virtual Changed with_value(const Item& item, const gui::SettingChange& change) const = 0;
+  virtual builder::PartForm form(const Item& item) const = 0;
+  virtual Changed with_value(const Item& item, const editing::SettingChange& change) const = 0;
   virtual Changed without(const Item& item) const = 0;
   virtual Changed with_duplicate(const Item& item) const = 0;
 };

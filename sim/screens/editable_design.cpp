@@ -63,13 +63,13 @@ class EditableDesign final : public Editable {
     return tl::unexpected(std::string("In a challenge, only parts change the connections."));
   }
 
-  gui::PartForm form(const Item& item) const override {
+  builder::PartForm form(const Item& item) const override {
     if (item.id == kSettingsItem) return {.title = item.title, .fields = challenge::open_fields(task_, design_)};
     const challenge::Placed& placed = design_.placed.at(position_of(item));
     return {item.title, placed.part->help, {}, challenge::form_of(task_, design_, placed)};
   }
 
-  Changed with_value(const Item& /*item*/, const gui::SettingChange& change) const override {
+  Changed with_value(const Item& /*item*/, const editing::SettingChange& change) const override {
     return design_change(challenge::with_value(task_, design_, change));
   }
 
@@ -99,10 +99,10 @@ class EditableDesign final : public Editable {
   void add_settings_item() {
     Item item{kSettingsItem, kDesignHeading, "Settings"};
     std::vector<std::string> labels;
-    const std::vector<gui::SettingField> fields = challenge::open_fields(task_, design_);
+    const std::vector<editing::SettingField> fields = challenge::open_fields(task_, design_);
     for (const challenge::OpenSetting& open : task_.settings) {
       const std::string path = design_.names.own_path(open.path);
-      if (std::ranges::count(fields, path, &gui::SettingField::path) == 0) continue;
+      if (std::ranges::count(fields, path, &editing::SettingField::path) == 0) continue;
       item.spots.push_back(challenge::spot_of_path(path));
       labels.push_back(open.label);
     }

@@ -6,47 +6,47 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "builder/placements.h"
-#include "builder/tiles.h"
-#include "editing/changed_example.h"
-#include "editing/knob_values.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/idle_removal.h"
 #include "scenario/language/language.h"
+#include "study/builder/placements.h"
+#include "study/builder/tiles.h"
+#include "view/comparison/changed_example.h"
 
 namespace orrery::screens {
 
 namespace {
 
-using PartType = gui::ScenarioPart::Type;
+using PartType = builder::ScenarioPart::Type;
 
-AddableShelf addable_shelf(const gui::TileShelf& tiles) {
+AddableShelf addable_shelf(const builder::TileShelf& tiles) {
   AddableShelf shelf{tiles.title, {}, tiles.furtherTitle};
-  for (const gui::Tile& one : tiles.tiles)
+  for (const builder::Tile& one : tiles.tiles)
     shelf.addables.push_back({one.id, one.block.label, one.purpose, one.block.help});
-  for (const gui::TileShelf& further : tiles.further) shelf.further.push_back(addable_shelf(further));
+  for (const builder::TileShelf& further : tiles.further) shelf.further.push_back(addable_shelf(further));
   return shelf;
 }
 
-const gui::Block* find_block(const std::vector<gui::TileShelf>& shelves, const std::string& id) {
-  for (const gui::TileShelf& shelf : shelves) {
-    if (const auto found = std::ranges::find(shelf.tiles, id, &gui::Tile::id); found != shelf.tiles.end())
+const builder::Block* find_block(const std::vector<builder::TileShelf>& shelves, const std::string& id) {
+  for (const builder::TileShelf& shelf : shelves) {
+    if (const auto found = std::ranges::find(shelf.tiles, id, &builder::Tile::id); found != shelf.tiles.end())
       return &found->block;
-    if (const gui::Block* further = find_block(shelf.further, id)) return further;
+    if (const builder::Block* further = find_block(shelf.further, id)) return further;
   }
   return nullptr;
 }
 
 class EditableScenario final : public Editable {
  public:
-  explicit EditableScenario(gui::SystemBuilder system) : system_(std::move(system)) {
+  explicit EditableScenario(builder::SystemBuilder system) : system_(std::move(system)) {
     constexpr std::pair<PartType, const char*> kHeadings[] = {{PartType::group, "Your groups"},
                                                               {PartType::link, "Your connections"},
                                                               {PartType::fault, "Your faults"},
                                                               {PartType::expectation, "Your expectations"},
                                                               {PartType::scenario, "The whole run"}};
-    const std::vector<gui::ScenarioPart> all = gui::partsOf(system_.root());
+    const std::vector<builder::ScenarioPart> all = builder::partsOf(system_.root());
     for (const auto& [type, heading_of_type] : kHeadings)
-      for (const gui::ScenarioPart& part : all)
+      for (const builder::ScenarioPart& part : all)
         if (part.type == type) {
           parts_.push_back(part);
           items_.push_back(item_of(part, heading_of_type));
@@ -57,11 +57,11 @@ class EditableScenario final : public Editable {
   const std::vector<Item>& items() const override { return items_; }
 
   std::string completed(const std::string& edited) const override {
-    return gui::withOriginalSetAside(system_.with(edited).source());
+    return view::withOriginalSetAside(system_.with(edited).source());
   }
 
   std::string next_step() const override {
-    const auto has = [&](PartType type) { return std::ranges::count(parts_, type, &gui::ScenarioPart::type) > 0; };
+    const auto has = [&](PartType type) { return std::ranges::count(parts_, type, &builder::ScenarioPart::type) > 0; };
     if (!has(PartType::group)) return "Drag a group onto the stage, or click it.";
     if (!system_.errors().empty() || !has(PartType::link))
       return "Drag from a card's dot to another card to connect them. Click a card for its settings.";
@@ -71,39 +71,39 @@ class EditableScenario final : public Editable {
   }
 
   const std::vector<AddableShelf>& shelves() const override {
-    static const std::vector<AddableShelf> kShelves = addable_shelf({{}, {}, {}, gui::tileShelves()}).further;
+    static const std::vector<AddableShelf> kShelves = addable_shelf({{}, {}, {}, builder::tileShelves()}).further;
     return kShelves;
   }
 
   Placements placements(const std::string& addable, Instant now) const override {
-    const gui::Block* block = find_block(gui::tileShelves(), addable);
+    const builder::Block* block = find_block(builder::tileShelves(), addable);
     if (block == nullptr) return tl::unexpected(std::string("There is no such part."));
-    return placements_of(gui::placementsOf(system_, *block, now), block->type != gui::Block::Type::fault);
+    return placements_of(builder::placementsOf(system_, *block, now), block->type != builder::Block::Type::fault);
   }
 
   Placements connections(const std::string& group, const std::string& target) const override {
-    return placements_of(gui::connectionsFrom(system_, group, target), false);
+    return placements_of(builder::connectionsFrom(system_, group, target), false);
   }
 
-  gui::PartForm form(const Item& item) const override {
-    const gui::ScenarioPart& part = part_of(item);
-    gui::PartForm form = gui::formOf(system_.root(), part);
+  builder::PartForm form(const Item& item) const override {
+    const builder::ScenarioPart& part = part_of(item);
+    builder::PartForm form = builder::formOf(system_.root(), part);
     if (part.type == PartType::group && yaml_at(system_.root(), {"system", part.name, "handles"}) != nullptr)
       std::erase_if(form.fields,
-                    [&](const gui::SettingField& field) { return is_replaced_by_handlers(field, part.name); });
+                    [&](const editing::SettingField& field) { return is_replaced_by_handlers(field, part.name); });
     return form;
   }
 
-  Changed with_value(const Item& item, const gui::SettingChange& change) const override {
-    gui::ScenarioPart part = part_of(item);
+  Changed with_value(const Item& item, const editing::SettingChange& change) const override {
+    builder::ScenarioPart part = part_of(item);
     const EditedText edited = system_.withSetting(part, change);
     if (!edited) return tl::unexpected(edited.error());
-    if (part.type == PartType::group && change.path == gui::kNameField) part.name = change.yaml;
+    if (part.type == PartType::group && change.path == builder::kNameField) part.name = change.yaml;
     TextChange changed = trimmed({.text = *edited, .item = item_id_of(part)});
     if (changed.text != *edited) {
       const std::string path = form(item).prefix + change.path;
-      if (gui::givenValue(system_.with(*edited).root(), path) !=
-          gui::givenValue(system_.with(changed.text).root(), path))
+      if (editing::givenValue(system_.with(*edited).root(), path) !=
+          editing::givenValue(system_.with(changed.text).root(), path))
         return tl::unexpected(system_.newError(*edited) + ".");
     }
     changed.doubt = system_.newError(changed.text);
@@ -114,9 +114,9 @@ class EditableScenario final : public Editable {
   }
 
   Changed without(const Item& item) const override {
-    const EditedText edited = gui::withPartTakenOut(system_, part_of(item));
+    const EditedText edited = builder::withPartTakenOut(system_, part_of(item));
     if (!edited) return tl::unexpected(edited.error());
-    const bool took_more = gui::partsOf(system_.with(*edited).root()).size() + 1 < parts_.size();
+    const bool took_more = builder::partsOf(system_.with(*edited).root()).size() + 1 < parts_.size();
     return trimmed({*edited, "remove " + item.title,
                     fmt::format("Removed “{}”{}.", item.title,
                                 took_more ? " and the parts that needed it. Undo brings all back" : "")});
@@ -124,7 +124,7 @@ class EditableScenario final : public Editable {
 
   Changed with_duplicate(const Item& item) const override {
     const std::string& name = part_of(item).name;
-    return gui::withDuplicate(system_, name).map([&](std::string edited) {
+    return builder::withDuplicate(system_, name).map([&](std::string edited) {
       return trimmed({.text = std::move(edited),
                       .name = "duplicate " + name,
                       .item = item_id_of({PartType::group, system_.freeName(name)})});
@@ -145,14 +145,14 @@ class EditableScenario final : public Editable {
   }
 
   // A given value stays in the form, so that it can be removed there.
-  bool is_replaced_by_handlers(const gui::SettingField& field, const std::string& group) const {
+  bool is_replaced_by_handlers(const editing::SettingField& field, const std::string& group) const {
     if (!field.value.empty() || language::handler.find(field.path) == nullptr) return false;
     if (!scenario_) scenario_ = load_scenario_text(system_.source(), {system_.variant(), {}});
     if (!*scenario_) return false;
     return !setting_has_effect(*system_of((*scenario_)->groups.front().values).find(group), field.path);
   }
 
-  Item item_of(const gui::ScenarioPart& part, const char* heading_of_type) const {
+  Item item_of(const builder::ScenarioPart& part, const char* heading_of_type) const {
     Item item{item_id_of(part), heading_of_type, part.name};
     if (part.type != PartType::scenario) item.removal = part.type == PartType::link ? "Disconnect" : "Remove";
     if (part.type == PartType::group) {
@@ -163,22 +163,22 @@ class EditableScenario final : public Editable {
       item.title = part.link.text();
       item.spots = {{part.link.from, part.link.target()}};
     } else {
-      item.title = gui::formOf(system_.root(), part).title;
+      item.title = builder::formOf(system_.root(), part).title;
     }
     return item;
   }
 
-  const gui::ScenarioPart& part_of(const Item& item) const {
+  const builder::ScenarioPart& part_of(const Item& item) const {
     const auto found = std::ranges::find(items_, item.id, &Item::id);
     ORRERY_CHECK(found != items_.end(), "an item of this document");
     return parts_[static_cast<std::size_t>(found - items_.begin())];
   }
 
   // `names_addition`: the text of a choice is a thing, such as "a circuit breaker on web → stock", and not a change.
-  Placements placements_of(const gui::PatternChoices& choices, bool names_addition) const {
+  Placements placements_of(const builder::PatternChoices& choices, bool names_addition) const {
     if (!choices) return tl::unexpected(choices.error());
     std::vector<Placement> all;
-    for (const gui::PatternChoice& choice : *choices) {
+    for (const builder::PatternChoice& choice : *choices) {
       const auto apply = [this, choice, names_addition]() -> Changed {
         const EditedText edited = choice.apply(system_);
         if (!edited) return tl::unexpected(fmt::format("It does not fit here: {}.", edited.error()));
@@ -189,19 +189,19 @@ class EditableScenario final : public Editable {
     return all;
   }
 
-  const gui::SystemBuilder system_;
+  const builder::SystemBuilder system_;
   mutable std::optional<tl::expected<Scenario, Diagnostics>> scenario_;  // loaded on first use
-  std::vector<gui::ScenarioPart> parts_;
+  std::vector<builder::ScenarioPart> parts_;
   std::vector<Item> items_;  // one for each of parts_
 };
 
 }  // namespace
 
-std::shared_ptr<const Editable> editable_scenario(gui::SystemBuilder system) {
+std::shared_ptr<const Editable> editable_scenario(builder::SystemBuilder system) {
   return std::make_shared<EditableScenario>(std::move(system));
 }
 
-std::string item_id_of(const gui::ScenarioPart& part) {
+std::string item_id_of(const builder::ScenarioPart& part) {
   constexpr std::array kTypes{"scenario", "group", "link", "fault", "expectation"};
   return fmt::format("{}/{}", kTypes.at(static_cast<std::size_t>(part.type)),
                      part.type == PartType::link ? part.link.path() : part.name);

@@ -3,13 +3,13 @@
 
 #include <memory>
 
-#include "builder/system_builder.h"
 #include "screens/editable.h"
+#include "study/builder/system_builder.h"
 
 namespace orrery::screens {
 
-std::shared_ptr<const Editable> editable_scenario(gui::SystemBuilder system);
+std::shared_ptr<const Editable> editable_scenario(builder::SystemBuilder system);
 // The id of its Item.
-std::string item_id_of(const gui::ScenarioPart& part);
+std::string item_id_of(const builder::ScenarioPart& part);
 
 }  // namespace orrery::screens

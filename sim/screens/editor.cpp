@@ -43,7 +43,7 @@ void Editor::show(std::shared_ptr<const Editable> document) {
   item_ = has_new_id ? document_->items()[static_cast<std::size_t>(position)].id : "";
 }
 
-void Editor::set_stage(gui::CardAreas cards, Instant now) {
+void Editor::set_stage(builder::CardAreas cards, Instant now) {
   cards_ = std::move(cards);
   now_ = now;
 }
@@ -127,7 +127,7 @@ void Editor::connect(const std::string& group, const std::string& target) {
   if (placing_) list_or_apply(*placing_, {});
 }
 
-void Editor::drop(const Aim& aim, std::optional<gui::Vec2> at) {
+void Editor::drop(const Aim& aim, std::optional<view::Vec2> at) {
   if (!placing_) return;
   std::vector<Placement> meant = placing_->placements_at(aim);
   if (meant.empty()) {
@@ -141,7 +141,7 @@ void Editor::drop(const Aim& aim, std::optional<gui::Vec2> at) {
   list_or_apply(*placing_, aim.spot.group.empty() ? at : std::nullopt);
 }
 
-void Editor::list_or_apply(Placing& placing, std::optional<gui::Vec2> at) {
+void Editor::list_or_apply(Placing& placing, std::optional<view::Vec2> at) {
   if (placing.placements.size() == 1) return take(placing.placements.front().apply(), at);
   placing.is_listed = true;
   say("This can mean several things. Choose one from the list.");
@@ -151,19 +151,20 @@ void Editor::enter(std::string_view id, const std::string& entered, bool insists
   const Item* item = open_item();
   if (item == nullptr) return;
   if (id == SettingsForm::kFilterId) return form_.set_filter(entered);
-  const gui::PartForm shown = document_->form(*item);
-  const auto field = std::ranges::find_if(
-      shown.fields, [&](const gui::SettingField& one) { return id == std::string(SettingsForm::kFieldId) + one.path; });
+  const builder::PartForm shown = document_->form(*item);
+  const auto field = std::ranges::find_if(shown.fields, [&](const editing::SettingField& one) {
+    return id == std::string(SettingsForm::kFieldId) + one.path;
+  });
   if (field == shown.fields.end()) return;
   const std::optional<SettingsForm::Refusal> before = form_.take_refusal(field->path);
   if (entered == field->value) return;
-  Changed changed = document_->with_value(*item, gui::changeOf(*field, entered));
+  Changed changed = document_->with_value(*item, editing::changeOf(*field, entered));
   if (!changed) return form_.refuse(field->path, {entered, changed.error()});
   // Some changes are valid only together with one in another group.
   if (!changed->doubt.empty() && !(insists && before && before->entered == entered))
     return form_.refuse(field->path, {entered, changed->doubt + ". Enter it again to keep it nevertheless."});
   // A renamed group keeps its card's place.
-  if (field->path == gui::kNameField && cards_.contains(field->value)) cards_[entered] = cards_[field->value];
+  if (field->path == builder::kNameField && cards_.contains(field->value)) cards_[entered] = cards_[field->value];
   take(changed);
 }
 
@@ -174,9 +175,9 @@ void Editor::remove(const Item& item) {
 }
 
 void Editor::duplicate(const Item& item) {
-  std::optional<gui::Vec2> below;
+  std::optional<view::Vec2> below;
   if (const auto card = cards_.find(item.title); card != cards_.end())
-    below = card->second.centre() + gui::Vec2{0, card->second.height};
+    below = card->second.centre() + view::Vec2{0, card->second.height};
   take(document_->with_duplicate(item), below);
 }
 
@@ -184,7 +185,7 @@ void Editor::move_cards(CardPlaces places) {
   // The stage may show groups that the text does not have.
   const YamlNode root = parse_map(document_->text()).value_or(empty_map());
   std::erase_if(places, [&](const auto& place) { return yaml_at(root, {"system", place.first}) == nullptr; });
-  take(plain_change(gui::withPlaces(document_->text(), places), "move a card"));
+  take(plain_change(view::withPlaces(document_->text(), places), "move a card"));
 }
 
 void Editor::arrange_cards() {
@@ -196,14 +197,14 @@ void Editor::arrange_cards() {
 }
 
 // The automatic layout depends on all groups and links, so any change of those would rearrange it.
-void Editor::take(const Changed& changed, std::optional<gui::Vec2> at) {
+void Editor::take(const Changed& changed, std::optional<view::Vec2> at) {
   placing_.reset();
   if (!changed) return say(changed.error(), Shade::bad);
   say(changed->note);
   if (changed->text == document_->text()) return;
   change_ = *changed;
-  change_->text =
-      document_->completed(gui::withCardsKept(document_->text(), changed->text, cards_, at).value_or(changed->text));
+  change_->text = document_->completed(
+      builder::withCardsKept(document_->text(), changed->text, cards_, at).value_or(changed->text));
   next_text_ = change_->text;
   next_item_ = changed->item;
 }

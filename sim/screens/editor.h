@@ -6,10 +6,10 @@
 #include <optional>
 #include <string>
 
-#include "builder/kept_cards.h"
 #include "screens/part.h"
 #include "screens/placing.h"
 #include "screens/settings_form.h"
+#include "study/builder/kept_cards.h"
 
 namespace orrery::screens {
 
@@ -30,7 +30,7 @@ class Editor {
   // Null before the first show(). Everything below needs a document.
   const Editable* document() const { return document_.get(); }
   // The cards that a change keeps in place, and the time around which a new fault acts.
-  void set_stage(gui::CardAreas cards, Instant now);
+  void set_stage(builder::CardAreas cards, Instant now);
 
   View palette();
   // Nothing unless an item is open.
@@ -52,7 +52,7 @@ class Editor {
   void pick_up(std::string_view tile_id);
   void pick_up_connection(const std::string& group);
   // `at` is the pointer, in shares of the stage. Also for a click on the stage while a part waits for its place.
-  void drop(const Aim& aim, std::optional<gui::Vec2> at = {});
+  void drop(const Aim& aim, std::optional<view::Vec2> at = {});
   // Ends the placing, or else closes the form. False if there was neither.
   bool cancel();
   // Like a click on the tile.
@@ -84,12 +84,12 @@ class Editor {
   Part items_part();
   Part item_tile(const Item& item);
   void begin_placing(std::string name, Placements placements);
-  void list_or_apply(Placing& placing, std::optional<gui::Vec2> at);
-  void take(const Changed& changed, std::optional<gui::Vec2> at = {});
+  void list_or_apply(Placing& placing, std::optional<view::Vec2> at);
+  void take(const Changed& changed, std::optional<view::Vec2> at = {});
 
   Tools tools_;
   std::shared_ptr<const Editable> document_;
-  gui::CardAreas cards_;
+  builder::CardAreas cards_;
   Instant now_;
   std::size_t shelf_ = 0;
   std::optional<std::size_t> further_;  // the position among the shelf's further ones

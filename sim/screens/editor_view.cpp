@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
+#include "base/text/ascii.h"
 #include "scenario/document/yaml_nodes.h"
 #include "screens/editor.h"
-#include "text/ascii.h"
 
 namespace orrery::screens {
 
@@ -126,7 +126,7 @@ Part Editor::items_part() {
 std::optional<View> Editor::form() {
   const Item* item = open_item();
   if (item == nullptr) return std::nullopt;
-  const gui::PartForm shown = document_->form(*item);
+  const builder::PartForm shown = document_->form(*item);
   View view{{titled_line(shown.title, button("close", "Close", "Escape", [this] { open({}); }))}};
   if (shown.subtitle != shown.title) add_text(view.head, ascii::capitalised(shown.subtitle), Shade::quiet);
   Parts fields = form_.fields(shown, tools_.of_field);

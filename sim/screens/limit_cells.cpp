@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "analysis/explain/cell_states.h"
+#include "study/explain/cell_states.h"
 
 namespace orrery::screens {
 

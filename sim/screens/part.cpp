@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "editing/stepped_value.h"
+#include "scenario/editing/stepped_value.h"
 
 namespace orrery::screens {
 
@@ -25,20 +25,20 @@ nlohmann::ordered_json parts_json(const Parts& parts) {
   return all;
 }
 
-std::string_view control_of(const gui::SettingField& field) {
+std::string_view control_of(const editing::SettingField& field) {
   if (field.parameter.type == ParameterType::section) return "switch";
   return field.choices.empty() || field.hasOpenChoices() ? "text" : "choice";
 }
 
-nlohmann::ordered_json field_json(const gui::SettingField& field) {
+nlohmann::ordered_json field_json(const editing::SettingField& field) {
   int cursor = 0;
   return {{"path", field.path},
           {"control", control_of(field)},
           {"value", field.value},
-          {"fallback", gui::fallbackOf(field)},
-          {"choices", field.choices.empty() ? gui::suggestedWords(field.parameter) : field.choices},
-          {"less", gui::steppedValue(field, -1, cursor)},
-          {"more", gui::steppedValue(field, 1, cursor)}};
+          {"fallback", editing::fallbackOf(field)},
+          {"choices", field.choices.empty() ? editing::suggestedWords(field.parameter) : field.choices},
+          {"less", editing::steppedValue(field, -1, cursor)},
+          {"more", editing::steppedValue(field, 1, cursor)}};
 }
 
 }  // namespace

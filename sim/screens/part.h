@@ -10,7 +10,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "editing/setting_field.h"
+#include "scenario/editing/setting_field.h"
 
 namespace orrery::screens {
 
@@ -60,7 +60,7 @@ struct Part {
   std::string disabled_reason = {};  // a sentence; empty if the part can be clicked
   double share = -1;                 // of a progress bar, from 0 to 1; negative if no work is going on
   std::vector<Part> parts = {};
-  std::optional<gui::SettingField> field = {};
+  std::optional<editing::SettingField> field = {};
   std::function<void()> act = {};  // only the presenter calls it
 
   bool is_enabled() const { return act && disabled_reason.empty(); }

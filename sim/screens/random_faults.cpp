@@ -5,12 +5,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "editing/branch_scenario.h"
-#include "editing/changed_example.h"
-#include "input/input_report.h"
-#include "presentation/cards/phrases.h"
+#include "base/input/input_report.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
+#include "view/actions/branch_scenario.h"
+#include "view/cards/phrases.h"
+#include "view/comparison/changed_example.h"
 
 namespace orrery::screens {
 
@@ -36,7 +36,7 @@ bool has_shipped_expectations(const Source& source) {
   const auto shipped = read_scenario_text(source.name);
   if (!shipped || shipped->name == shipped->path) return false;
   const std::string own = expectations_text(source.text);
-  return own == expectations_text(shipped->text) || own == expectations_text(gui::withOriginalTakenOut(*shipped));
+  return own == expectations_text(shipped->text) || own == expectations_text(view::withOriginalTakenOut(*shipped));
 }
 
 const Json& shrunk_finding(const Json& report) {
@@ -109,13 +109,14 @@ Parts RandomFaults::found_failure() {
                    "✗ {}, {}", faults == 0 ? "Without any fault" : "With " + counted_noun(faults, "fault"), headline),
                .shade = Shade::bad},
               text(text_in(finding, "text"))};
-  OpenCopy copy{.source = {searched().written.name, gui::withOriginalKept(text_in(example, "scenario_text")), "", seed},
-                .name = "Found: " + headline,
-                .violation = Instant::nanoseconds(static_cast<std::int64_t>(count_in(finding, "time_ns"))),
-                .record = RecordId{count_in(finding, "record")}};
+  OpenCopy copy{
+      .source = {searched().written.name, view::withOriginalKept(text_in(example, "scenario_text")), "", seed},
+      .name = "Found: " + headline,
+      .violation = Instant::nanoseconds(static_cast<std::int64_t>(count_in(finding, "time_ns"))),
+      .record = RecordId{count_in(finding, "record")}};
   Part watch = button("watch", "Watch the failure", "Open the shrunk scenario. Your own stays as it is",
                       [this, copy, seed]() mutable {
-                        copy.source.text = gui::withSeed(copy.source.text, seed).value_or(copy.source.text);
+                        copy.source.text = view::withSeed(copy.source.text, seed).value_or(copy.source.text);
                         open_copy("watch", copy);
                       });
   watch.is_strong = true;

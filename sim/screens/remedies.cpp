@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "export/policy_names.h"
-#include "input/input_report.h"
-#include "presentation/cards/phrases.h"
+#include "base/input/input_report.h"
+#include "bridges/export/policy_names.h"
 #include "screens/limit_cells.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::screens {
 

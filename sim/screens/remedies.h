@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "export/changed_policies.h"
+#include "bridges/export/changed_policies.h"
 #include "screens/search_screen.h"
 
 namespace orrery::screens {

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "analysis/moves/overrides.h"
+#include "study/moves/overrides.h"
 
 namespace orrery::screens {
 

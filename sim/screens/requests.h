@@ -8,8 +8,8 @@
 #include <variant>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/time.h"
+#include "base/core/ids.h"
+#include "base/core/time.h"
 #include "screens/source.h"
 
 namespace orrery::screens {

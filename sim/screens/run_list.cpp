@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "editing/run_changes.h"
-#include "faults/command_offers.h"
-#include "input/input_report.h"
-#include "presentation/cards/phrases.h"
+#include "base/input/input_report.h"
+#include "engine/faults/command_offers.h"
+#include "scenario/editing/run_changes.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::screens {
 
@@ -89,9 +89,10 @@ std::string changes_phrase(const Scenario& before, const Scenario& after) {
   Scenario rest = after;
   std::erase_if(rest.faults,
                 [&](const Fault& one) { return std::ranges::count(before.faults, one.id, &Fault::id) == 0; });
-  std::vector<std::string> lines = gui::changesInWords(before, 0, rest, 0);
+  std::vector<std::string> lines = editing::changesInWords(before, 0, rest, 0);
   // A fault near the end of a run lengthens it.
-  if (faults > 0) std::erase_if(lines, [](const std::string& line) { return line.starts_with(gui::kRunLengthWords); });
+  if (faults > 0)
+    std::erase_if(lines, [](const std::string& line) { return line.starts_with(editing::kRunLengthWords); });
   if (lines.size() == 1 && lines.front().size() <= kChangeLettersMax)
     phrases.push_back(change_phrase(lines.front()));
   else if (!lines.empty())

@@ -2,17 +2,17 @@
 
 #include <algorithm>
 
-#include "core/form.h"
-#include "text/ascii.h"
+#include "base/core/form.h"
+#include "base/text/ascii.h"
 
 namespace orrery::screens {
 
 namespace {
 
 // The innermost one of the form; null if there is none.
-const gui::SettingField* section_around(const gui::SettingField& field, const gui::PartForm& form) {
-  const gui::SettingField* found = nullptr;
-  for (const gui::SettingField& other : form.fields)
+const editing::SettingField* section_around(const editing::SettingField& field, const builder::PartForm& form) {
+  const editing::SettingField* found = nullptr;
+  for (const editing::SettingField& other : form.fields)
     if (other.parameter.type == ParameterType::section && field.path.starts_with(other.path + ".") &&
         (found == nullptr || other.path.size() > found->path.size()))
       found = &other;
@@ -34,7 +34,7 @@ std::string first_sentence_of(std::string help) {
 }
 
 // The summary of a chosen form, such as a load-balancing algorithm, is the meaning of that form.
-std::string short_help_of(const gui::SettingField& field, const gui::PartForm& form) {
+std::string short_help_of(const editing::SettingField& field, const builder::PartForm& form) {
   if (field.parameter.forms != nullptr)
     for (const Form& one : field.parameter.forms->list)
       if (one.name == field.value.substr(0, field.value.find(' '))) return first_sentence_of(std::string(one.help));
@@ -48,27 +48,27 @@ std::string short_help_of(const gui::SettingField& field, const gui::PartForm& f
 
 }  // namespace
 
-Parts SettingsForm::fields(const gui::PartForm& form, const FieldTool& tool) {
-  for (const gui::SettingField& field : form.fields)
+Parts SettingsForm::fields(const builder::PartForm& form, const FieldTool& tool) {
+  for (const editing::SettingField& field : form.fields)
     if (field.isMain) main_.insert(field.path);
   if (!shows_all_) return fields_within(nullptr, form, tool);
-  const gui::SettingField filter{std::string(kFilterId), {"", ParameterType::text, "", "", ""}, filter_};
+  const editing::SettingField filter{std::string(kFilterId), {"", ParameterType::text, "", "", ""}, filter_};
   Parts parts{{.type = Part::Type::field, .text = "Find a setting", .id = filter.path, .field = filter}};
   if (filter_.empty()) {
     std::ranges::move(fields_within(nullptr, form, tool), std::back_inserter(parts));
     return parts;
   }
-  for (const gui::SettingField& field : form.fields)
+  for (const editing::SettingField& field : form.fields)
     if (path_in_words(field.path).find(path_in_words(ascii::lower(filter_))) != std::string::npos)
       parts.push_back(field_part(field, 0, form, tool));
   if (parts.size() == 1) parts.push_back(text("No setting has this name.", Shade::quiet));
   return parts;
 }
 
-Parts SettingsForm::fields_within(const gui::SettingField* section, const gui::PartForm& form,
+Parts SettingsForm::fields_within(const editing::SettingField* section, const builder::PartForm& form,
                                   const FieldTool& tool) const {
   Parts parts;
-  for (const gui::SettingField& field : form.fields) {
+  for (const editing::SettingField& field : form.fields) {
     if (section_around(field, form) != section || !(shows_all_ || main_.contains(field.path))) continue;
     Part& part = parts.emplace_back(field_part(field, section == nullptr ? 0 : section->path.size() + 1, form, tool));
     if (field.parameter.type == ParameterType::section && !field.value.empty())
@@ -78,12 +78,12 @@ Parts SettingsForm::fields_within(const gui::SettingField* section, const gui::P
 }
 
 // The label lacks the first `omitted` characters of the path, which name the section above it.
-Part SettingsForm::field_part(const gui::SettingField& field, std::size_t omitted, const gui::PartForm& form,
+Part SettingsForm::field_part(const editing::SettingField& field, std::size_t omitted, const builder::PartForm& form,
                               const FieldTool& tool) const {
   Part part{.type = Part::Type::field,
             .text = ascii::capitalised(field.label.empty() ? path_in_words(field.path.substr(omitted)) : field.label),
             .id = std::string(kFieldId) + field.path,
-            .tip = gui::helpOf(field),
+            .tip = editing::helpOf(field),
             .field = field};
   if (const auto refusal = refusals_.find(field.path); refusal != refusals_.end()) {
     const bool is_typed = field.choices.empty() || field.hasOpenChoices();
@@ -96,8 +96,8 @@ Part SettingsForm::field_part(const gui::SettingField& field, std::size_t omitte
   return part;
 }
 
-std::optional<Part> SettingsForm::more_button(const gui::PartForm& form) {
-  if (!shows_all_ && std::ranges::all_of(form.fields, &gui::SettingField::isMain)) return std::nullopt;
+std::optional<Part> SettingsForm::more_button(const builder::PartForm& form) {
+  if (!shows_all_ && std::ranges::all_of(form.fields, &editing::SettingField::isMain)) return std::nullopt;
   return button("more-settings", shows_all_ ? "Fewer settings" : "More settings", {}, [this] {
     shows_all_ = !shows_all_;
     filter_.clear();

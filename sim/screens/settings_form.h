@@ -5,15 +5,15 @@
 #include <set>
 #include <string>
 
-#include "builder/part_form.h"
 #include "screens/part.h"
+#include "study/builder/part_form.h"
 
 namespace orrery::screens {
 
 class SettingsForm {
  public:
   // Gives a button to stand beside the field's help, or nothing.
-  using FieldTool = std::function<std::optional<Part>(const gui::PartForm&, const gui::SettingField&)>;
+  using FieldTool = std::function<std::optional<Part>(const builder::PartForm&, const editing::SettingField&)>;
 
   struct Refusal {
     std::string entered, error;
@@ -24,9 +24,9 @@ class SettingsForm {
   // The id of the field that filters the others.
   static constexpr std::string_view kFilterId = "filter";
 
-  Parts fields(const gui::PartForm& form, const FieldTool& tool);
+  Parts fields(const builder::PartForm& form, const FieldTool& tool);
   // Nothing if all fields are main ones.
-  std::optional<Part> more_button(const gui::PartForm& form);
+  std::optional<Part> more_button(const builder::PartForm& form);
 
   void set_filter(std::string words) { filter_ = std::move(words); }
   // The field keeps the entered text, and shows the error.
@@ -35,8 +35,8 @@ class SettingsForm {
   std::optional<Refusal> take_refusal(const std::string& path);
 
  private:
-  Parts fields_within(const gui::SettingField* section, const gui::PartForm& form, const FieldTool& tool) const;
-  Part field_part(const gui::SettingField& field, std::size_t omitted, const gui::PartForm& form,
+  Parts fields_within(const editing::SettingField* section, const builder::PartForm& form, const FieldTool& tool) const;
+  Part field_part(const editing::SettingField& field, std::size_t omitted, const builder::PartForm& form,
                   const FieldTool& tool) const;
 
   bool shows_all_ = false;

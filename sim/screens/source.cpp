@@ -1,7 +1,7 @@
 #include "screens/source.h"
 
-#include "editing/branch_scenario.h"
-#include "editing/changed_example.h"
+#include "view/actions/branch_scenario.h"
+#include "view/comparison/changed_example.h"
 
 namespace orrery::screens {
 
@@ -16,9 +16,9 @@ tl::expected<Source, std::string> changed_source(const ShownRun& run, const move
   EditedText text = moves::with_overrides(run.written.scenario_text(), run.written.load_options(overrides));
   // The document is invalid if an injected fault names a node that another variant lacks.
   if (!text) text = moves::with_overrides(run.as_run.scenario_text(), run.as_run.load_options(overrides));
-  if (text && changed.seed) text = gui::withSeed(*text, *changed.seed);
+  if (text && changed.seed) text = view::withSeed(*text, *changed.seed);
   if (!text) return tl::unexpected(text.error());
-  changed.text = gui::withOriginalSetAside(scenario_text_as(*text, changed.name));
+  changed.text = view::withOriginalSetAside(scenario_text_as(*text, changed.name));
   changed.overrides.clear();
   return changed;
 }

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "analysis/moves/overrides.h"
+#include "study/moves/overrides.h"
 
 namespace orrery::screens {
 

@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "experiment/catalog.h"
-#include "presentation/patterns/emblems.h"
-#include "presentation/recorded_batches.h"
-#include "reference/search.h"
-#include "reference/shelves.h"
 #include "scenario/library.h"
+#include "scenario/reference/search.h"
+#include "scenario/reference/shelves.h"
+#include "study/experiment/catalog.h"
+#include "view/patterns/emblems.h"
+#include "view/recorded_batches.h"
 
 namespace orrery::screens {
 

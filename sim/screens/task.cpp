@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "base/text/json.h"
 #include "screens/words.h"
 #include "teaching/challenge/screen.h"
 #include "teaching/challenge/stage.h"
-#include "text/json.h"
 
 namespace orrery::screens {
 

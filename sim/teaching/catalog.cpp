@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "scenario/library.h"
 
 namespace orrery::teaching {

@@ -1,9 +1,9 @@
-#include "presentation/deployments.h"
+#include "view/deployments.h"
 
 #include <algorithm>
 
+#include "parts/deployment/deployment_events.h"
 #include "scenario/pods.h"
-#include "services/deployment/deployment_events.h"
 
 namespace orrery::scene {
 

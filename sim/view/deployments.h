@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <string>
 
-#include "presentation/picture.h"
-#include "run_file/instances.h"
+#include "run/run_file/instances.h"
 #include "scenario/scenario.h"
+#include "view/picture.h"
 
 namespace orrery::scene {
 

@@ -5,9 +5,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // That ends one, by its arrival or its loss.
 constexpr bool isMessage(RecordKind kind) { return kind == RecordKind::delivered || kind == RecordKind::dropped; }
@@ -28,8 +28,8 @@ class EventBlocks {
   };
 
   const run_file::RunFile& file_;
-  std::unordered_map<std::uint64_t, Block> blocks_;
+  std::unordered_map<std::uint64_t, builder::Block> blocks_;
   std::list<std::uint64_t> uses_;  // the latest first
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,13 +1,13 @@
-#include "presentation/event_prose.h"
+#include "view/event_prose.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "presentation/cards/phrases.h"
 #include "run/state_text.h"
+#include "view/cards/phrases.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 std::string spacedName(std::string_view name) {
   std::string words(name);
@@ -57,4 +57,4 @@ std::string messageFieldsOf(const run_file::Event& event) {
   return text;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,9 +1,9 @@
 // Events as sentences, where `orrery log` has a compact notation.
 #pragma once
 
-#include "run_file/event_text.h"
+#include "run/run_file/event_text.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // "commit_index" and "election-timeout" as words.
 std::string spacedName(std::string_view name);
@@ -12,4 +12,4 @@ run_file::EventText proseOf(const run_file::RunFile& file, run_file::EventTeller
 // "term: 2, last log index: 105". Empty unless the event is a message.
 std::string messageFieldsOf(const run_file::Event& event);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,8 +1,8 @@
-#include "presentation/finding_list.h"
+#include "view/finding_list.h"
 
-#include "findings/text.h"
+#include "run/findings/text.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 std::vector<ListedFinding> listed_findings(const RunResult& result, const FaultNames& faults) {
   std::vector<ListedFinding> list;
@@ -14,4 +14,4 @@ std::vector<ListedFinding> listed_findings(const RunResult& result, const FaultN
   return list;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

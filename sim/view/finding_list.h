@@ -8,7 +8,7 @@
 #include "run/fault_names.h"
 #include "run/result.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct ListedFinding {
   RunFinding finding = {};
@@ -18,4 +18,4 @@ struct ListedFinding {
 
 std::vector<ListedFinding> listed_findings(const RunResult& result, const FaultNames& faults);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,12 +1,12 @@
-#include "presentation/followed.h"
+#include "view/followed.h"
 
 #include <algorithm>
 #include <optional>
 #include <set>
 
-#include "run_file/looks.h"
+#include "run/run_file/looks.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -97,4 +97,4 @@ Followed followedAround(EventBlocks& events, RecordId moment, Duration reach, co
   return Follower(events, hidden).around(moment, reach);
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

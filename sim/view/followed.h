@@ -4,11 +4,11 @@
 
 #include <vector>
 
-#include "presentation/event_blocks.h"
-#include "presentation/hidden.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
+#include "view/event_blocks.h"
+#include "view/hidden.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct FollowedMessage {
   RecordId ends{};  // its arrival, or its loss
@@ -34,4 +34,4 @@ struct Followed {
 // From the timer or the order that it all began with until `reach` after the moment. May throw SqliteError.
 Followed followedAround(EventBlocks& events, RecordId moment, Duration reach, const Hidden& hidden);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

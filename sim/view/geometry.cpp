@@ -1,8 +1,8 @@
-#include "presentation/geometry.h"
+#include "view/geometry.h"
 
 #include <algorithm>
 
-namespace orrery::gui {
+namespace orrery::view {
 
 double polylineLength(std::span<const Vec2> line) {
   double length = 0;
@@ -34,4 +34,4 @@ Polyline slice(std::span<const Vec2> line, double from, double to) {
   return part;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-namespace orrery::gui {
+namespace orrery::view {
 
 inline constexpr double kTurn = 2 * std::numbers::pi;  // in radians
 
@@ -42,4 +42,4 @@ struct Divider {
   bool isOnRight(Vec2 point) const { return cross(to - from, point - from) >= 0; }
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -5,10 +5,10 @@
 #include <set>
 #include <string>
 
-#include "core/message.h"
-#include "run_file/run_file.h"
+#include "base/core/message.h"
+#include "run/run_file/run_file.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 using Hidden = std::set<std::string>;
 
@@ -21,4 +21,4 @@ inline bool hides(const Hidden& hidden, const run_file::RunFile& file, NameId me
                              (look == MessageLook::keep_alive && hidden.contains("heartbeat")));
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct LayoutNode {
   std::string name, group, host, zone;
@@ -24,4 +24,4 @@ struct LayoutInput {
   std::vector<LayoutLink> links;
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

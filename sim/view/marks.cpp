@@ -1,22 +1,22 @@
-#include "presentation/marks.h"
+#include "view/marks.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/sink.h"
-#include "core/value_text.h"
-#include "faults/fault.h"
+#include "base/core/sink.h"
+#include "base/core/value_text.h"
+#include "engine/faults/fault.h"
+#include "parts/deployment/deployment_events.h"
 #include "patterns/registry.h"
-#include "presentation/cards/phrases.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/instances.h"
+#include "run/run_file/looks.h"
 #include "run/state_text.h"
-#include "run_file/closing.h"
-#include "run_file/instances.h"
-#include "run_file/looks.h"
 #include "scenario/faults/fault_plan.h"
-#include "services/deployment/deployment_events.h"
+#include "view/cards/phrases.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -171,7 +171,7 @@ void Marks::readFaults(RecordId first) {
   }
 }
 
-// Of faults that cut, as faults/fault_verbs.cpp carries them out; Records say only whom they hit.
+// Of faults that cut, as engine/faults/fault_verbs.cpp carries them out; Records say only whom they hit.
 void Marks::findSides(FaultSpan& span) const {
   const auto& nodes = file_.info().nodes;
   const auto isHit = [&](NodeId node) { return std::find(span.hit.begin(), span.hit.end(), node) != span.hit.end(); };
@@ -278,4 +278,4 @@ const Mark* Marks::latestNote(RecordId event) const {
   return latest;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

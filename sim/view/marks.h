@@ -8,18 +8,18 @@
 #include <string>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/name.h"
-#include "core/observed.h"
-#include "core/record.h"
-#include "core/time.h"
-#include "findings/finding.h"
+#include "base/core/ids.h"
+#include "base/core/name.h"
+#include "base/core/observed.h"
+#include "base/core/record.h"
+#include "base/core/time.h"
+#include "run/findings/finding.h"
 
 namespace orrery::run_file {
 class RunFile;
 }
 
-namespace orrery::gui {
+namespace orrery::view {
 
 enum class MarkKind { fault, faultOver, role, note, violation };
 
@@ -106,4 +106,4 @@ class Marks {
   bool hasViolations_ = false;
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,10 +1,10 @@
-#include "presentation/opening_time.h"
+#include "view/opening_time.h"
 
 #include <algorithm>
 #include <vector>
 
 #include "run/result.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::scene {
 
@@ -21,7 +21,7 @@ Instant opening_time(std::span<const RunFinding> findings, std::span<const Fault
   return std::min(end, begin + std::min((std::min(last, end) - begin) / 2, end.since_start() / 20));
 }
 
-Instant opening_time(const run_file::RunFile& file, const gui::Marks& marks) {
+Instant opening_time(const run_file::RunFile& file, const view::Marks& marks) {
   std::vector<RunFinding> findings = file.result().value_or(RunResult()).findings;
   // A violation or a lost write may be dated only by its event.
   for (RunFinding& one : findings) {

@@ -3,8 +3,8 @@
 
 #include <span>
 
-#include "findings/finding.h"
-#include "presentation/claim/chapters.h"
+#include "run/findings/finding.h"
+#include "view/claim/chapters.h"
 
 namespace orrery::scene {
 
@@ -12,6 +12,6 @@ namespace orrery::scene {
 // the middle of the run. Harm during the start-up does not count, unless it lasts to the end.
 Instant opening_time(std::span<const RunFinding> findings, std::span<const FaultBar> faults, Instant end);
 // Throws SqliteError if the file is damaged.
-Instant opening_time(const run_file::RunFile& file, const gui::Marks& marks);
+Instant opening_time(const run_file::RunFile& file, const view::Marks& marks);
 
 }  // namespace orrery::scene

@@ -1,4 +1,4 @@
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 #include <algorithm>
 #include <cmath>

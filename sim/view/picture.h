@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "run_file/frame.h"
+#include "run/run_file/frame.h"
 
 namespace orrery::picture {
 

@@ -1,4 +1,4 @@
-#include "presentation/record_feed.h"
+#include "view/record_feed.h"
 
 #include <algorithm>
 

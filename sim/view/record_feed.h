@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::picture {
 

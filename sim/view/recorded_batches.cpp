@@ -1,13 +1,13 @@
-#include "presentation/recorded_batches.h"
+#include "view/recorded_batches.h"
 
 #include <algorithm>
 
 #include <nlohmann/json.hpp>
 
-#include "presentation/scene/sheet.h"
+#include "base/text/json.h"
 #include "scenario/document/text_file.h"
 #include "scenario/library.h"
-#include "text/json.h"
+#include "view/scene/sheet.h"
 
 namespace orrery::scene {
 namespace {

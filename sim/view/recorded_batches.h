@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery::scene {
 

@@ -1,4 +1,4 @@
-#include "presentation/request_trace.h"
+#include "view/request_trace.h"
 
 #include <algorithm>
 #include <charconv>
@@ -9,12 +9,12 @@
 #include <fmt/format.h>
 
 #include "patterns/registry.h"
-#include "presentation/event_blocks.h"
-#include "run_file/event_text.h"
-#include "run_file/looks.h"
-#include "run_file/span_messages.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/looks.h"
+#include "run/run_file/span_messages.h"
+#include "view/event_blocks.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -198,4 +198,4 @@ std::optional<RecordId> requestNear(const run_file::RunFile& file, RecordId even
   return invocationOf(file, near.front().request);
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

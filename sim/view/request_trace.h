@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "presentation/request_tree.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
+#include "view/request_tree.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct Hop {
   enum class Kind : std::uint8_t {
@@ -49,4 +49,4 @@ std::optional<RecordId> requestOf(const run_file::RunFile& file, RecordId event)
 // A request close to the event, preferably a write and an earlier one. With a node: one that passes through it.
 std::optional<RecordId> requestNear(const run_file::RunFile& file, RecordId event, std::optional<NodeId> node);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

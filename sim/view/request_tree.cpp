@@ -1,9 +1,9 @@
-#include "presentation/request_tree.h"
+#include "view/request_tree.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::requests {
 namespace {

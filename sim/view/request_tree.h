@@ -3,8 +3,8 @@
 
 #include <deque>
 
-#include "core/span.h"
-#include "run_file/run_file.h"
+#include "base/core/span.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::requests {
 

@@ -1,12 +1,12 @@
-#include "presentation/ribbon.h"
+#include "view/ribbon.h"
 
 #include <algorithm>
 
-#include "run_file/instances.h"
-#include "run_file/looks.h"
-#include "services/deployment/deployment_events.h"
+#include "parts/deployment/deployment_events.h"
+#include "run/run_file/instances.h"
+#include "run/run_file/looks.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -103,4 +103,4 @@ void Outages::update() {
   read_ = last;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -5,10 +5,10 @@
 #include <span>
 #include <vector>
 
-#include "core/observed.h"
-#include "run_file/run_file.h"
+#include "base/core/observed.h"
+#include "run/run_file/run_file.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct RibbonPiece {
   Instant from;
@@ -67,4 +67,4 @@ void sortById(std::vector<run_file::Event>& events);
 std::vector<run_file::Event> eventsOf(const run_file::RunFile& file, std::span<const RecordKind> kinds, RecordId first,
                                       RecordId last, std::size_t limit);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,11 +1,11 @@
-#include "presentation/run_scenario.h"
+#include "view/run_scenario.h"
 
 #include <cstdlib>
 #include <map>
 
 #include "patterns/registry.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 LayoutLink linkOf(const std::string& from, const std::string& to, LinkType type) {
   switch (type) {
@@ -28,9 +28,9 @@ LayoutLink linkOf(const run_file::RunFile& file, const run_file::Link& link) {
   const NodeKind* kind = node != file.info().nodes.end() ? find_node_kind(node->kind) : nullptr;
   // A broker calls only its controller.
   if (link.what == "calls")
-    return gui::linkOf(link.from, link.to, kind != nullptr && is_broker(*kind) ? LinkType::uses : LinkType::calls);
+    return view::linkOf(link.from, link.to, kind != nullptr && is_broker(*kind) ? LinkType::uses : LinkType::calls);
   const Parameter* setting = kind != nullptr ? kind->parameters->find(link.what) : nullptr;
-  return gui::linkOf(link.from, link.to, setting != nullptr ? setting->link : LinkType::uses);
+  return view::linkOf(link.from, link.to, setting != nullptr ? setting->link : LinkType::uses);
 }
 
 }  // namespace
@@ -84,4 +84,4 @@ LayoutInput layoutInputOf(const Scenario& scenario) {
   return input;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

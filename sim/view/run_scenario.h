@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
-#include "presentation/layout_input.h"
-#include "presentation/slow_motion.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
+#include "view/layout_input.h"
+#include "view/slow_motion.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // Of peers that are sets of nodes, each with data of its own: how many make up one; 0 where they all are one.
 std::size_t setSizeOf(const run_file::Link& link);
@@ -27,4 +27,4 @@ LayoutLink linkOf(const std::string& from, const std::string& to, LinkType type)
 LayoutInput layoutInputOf(const run_file::RunFile& file);
 LayoutInput layoutInputOf(const Scenario& scenario);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,21 +1,21 @@
-#include "presentation/series.h"
+#include "view/series.h"
 
 #include <algorithm>
 #include <cmath>
 #include <deque>
 
 #include "patterns/registry.h"
-#include "presentation/run_scenario.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
 #include "run/goals.h"
 #include "run/metrics.h"
+#include "run/run_file/replay.h"
+#include "run/run_file/sqlite.h"
 #include "run/summary_queries.h"
-#include "run_file/replay.h"
-#include "run_file/sqlite.h"
 #include "scenario/expectations/warm_up.h"
+#include "view/run_scenario.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -269,4 +269,4 @@ tl::expected<SeriesTable, std::string> readSeries(const std::string& runFile, st
   }
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

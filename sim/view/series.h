@@ -8,9 +8,9 @@
 
 #include <tl/expected.hpp>
 
-#include "kit/metric.h"
-#include "presentation/timeline_axis.h"
+#include "parts/kit/metric.h"
 #include "run/verdict.h"
+#include "view/timeline_axis.h"
 
 namespace orrery {
 struct Expectation;
@@ -22,7 +22,7 @@ class RunFile;
 }
 }  // namespace orrery
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct Series {
   std::string metric, statistic;
@@ -75,4 +75,4 @@ using SeriesProgress = std::function<bool(double)>;
 tl::expected<SeriesTable, std::string> readSeries(const std::string& runFile, std::size_t buckets,
                                                   const SeriesProgress& progress);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,15 +1,15 @@
-#include "presentation/slow_motion.h"
+#include "view/slow_motion.h"
 
 #include <algorithm>
 #include <limits>
 #include <set>
 
+#include "parts/deployment/deployment_events.h"
 #include "patterns/registry.h"
-#include "run_file/looks.h"
-#include "run_file/sqlite.h"
-#include "services/deployment/deployment_events.h"
+#include "run/run_file/looks.h"
+#include "run/run_file/sqlite.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -202,4 +202,4 @@ bool SlowMotion::shows(const run_file::MessageUnderWay& message) {
   }
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

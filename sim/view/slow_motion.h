@@ -8,13 +8,13 @@
 #include <string>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/time.h"
-#include "presentation/followed.h"
-#include "presentation/timeline_axis.h"
-#include "run_file/frame.h"
+#include "base/core/ids.h"
+#include "base/core/time.h"
+#include "run/run_file/frame.h"
+#include "view/followed.h"
+#include "view/timeline_axis.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // Simulated nanoseconds that pass in a millisecond of wall time: a million is as fast as life.
 using Rate = std::int64_t;
@@ -69,4 +69,4 @@ class SlowMotion {
   std::map<RecordId, Passage> passages_;
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

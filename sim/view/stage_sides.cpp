@@ -1,8 +1,8 @@
-#include "presentation/stage_sides.h"
+#include "view/stage_sides.h"
 
 #include <map>
 
-namespace orrery::gui {
+namespace orrery::view {
 
 std::optional<LineSides> sidesOfLine(const LayoutInput& system, const std::vector<std::optional<Vec2>>& places,
                                      const Divider& line) {
@@ -40,4 +40,4 @@ std::optional<LineSides> sidesOfLine(const LayoutInput& system, const std::vecto
   return sides;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "presentation/geometry.h"
-#include "presentation/layout_input.h"
+#include "view/geometry.h"
+#include "view/layout_input.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // Selectors: the names of nodes, and of groups that are wholly on one side.
 struct LineSides {
@@ -20,4 +20,4 @@ struct LineSides {
 std::optional<LineSides> sidesOfLine(const LayoutInput& system, const std::vector<std::optional<Vec2>>& places,
                                      const Divider& line);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,11 +1,11 @@
-#include "presentation/story_events.h"
+#include "view/story_events.h"
 
 #include <algorithm>
 #include <set>
 
 #include "patterns/registry.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 void StoryEvents::update() {
   constexpr std::size_t kMost = 50'000;  // of each name
@@ -27,4 +27,4 @@ void StoryEvents::update() {
   read_ = last;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -3,10 +3,10 @@
 
 #include <vector>
 
-#include "core/observed.h"
-#include "run_file/run_file.h"
+#include "base/core/observed.h"
+#include "run/run_file/run_file.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct StoryEvent {
   RecordId event{};
@@ -28,4 +28,4 @@ class StoryEvents {
   std::vector<std::vector<StoryEvent>> events_;  // by node
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

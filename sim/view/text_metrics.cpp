@@ -1,4 +1,4 @@
-#include "presentation/text_metrics.h"
+#include "view/text_metrics.h"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "presentation/theme.h"
+#include "view/theme.h"
 
 #include <algorithm>
 #include <array>

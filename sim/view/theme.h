@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <span>
 
-#include "core/observed.h"
-#include "presentation/picture.h"
+#include "base/core/observed.h"
+#include "view/picture.h"
 
 namespace orrery::picture {
 

@@ -1,14 +1,14 @@
-#include "presentation/thumbnail.h"
+#include "view/thumbnail.h"
 
 #include <algorithm>
 #include <cmath>
 #include <numbers>
 #include <set>
 
-#include "presentation/claim/framing.h"
-#include "presentation/scene/sheet.h"
-#include "presentation/scene/survey.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
+#include "view/claim/framing.h"
+#include "view/scene/sheet.h"
+#include "view/scene/survey.h"
 
 namespace orrery::scene {
 namespace {

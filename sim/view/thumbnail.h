@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery::scene {
 

@@ -1,9 +1,9 @@
-#include "presentation/timeline_axis.h"
+#include "view/timeline_axis.h"
 
 #include <algorithm>
 #include <cmath>
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -94,4 +94,4 @@ std::string instantText(Instant time, Duration perPixel) {
   return to_text(time, step);
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

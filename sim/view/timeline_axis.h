@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // A stretch of a run, longer than nothing.
 struct TimeSpan {
@@ -60,4 +60,4 @@ class TimelineAxis {
 // "2.161 s" with as many decimals as tell pixels apart, at least three.
 std::string instantText(Instant time, Duration perPixel = Duration::milliseconds(1));
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -7,13 +7,13 @@
 
 #include <fmt/format.h>
 
+#include "base/core/check.h"
 #include "bench/side_by_side.h"
-#include "core/check.h"
-#include "experiment/analysis/summary.h"
-#include "experiment/batch.h"
-#include "experiment/planning/plan.h"
-#include "experiment/report/report.h"
-#include "experiment/storage/store.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/batch.h"
+#include "study/experiment/planning/plan.h"
+#include "study/experiment/report/report.h"
+#include "study/experiment/storage/store.h"
 #include "support/temporary_folder.h"
 
 namespace orrery::bench {

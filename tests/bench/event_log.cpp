@@ -1,10 +1,10 @@
 #include "bench/event_log.h"
 
+#include "base/core/check.h"
 #include "bench/side_by_side.h"
-#include "core/check.h"
-#include "patterns/event_sourcing/aggregate.h"
+#include "parts/data/accounts.h"
+#include "parts/events/aggregate.h"
 #include "patterns/event_sourcing/event_log.h"
-#include "services/data/accounts.h"
 
 namespace orrery::bench {
 

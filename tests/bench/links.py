@@ -1,6 +1,6 @@
 """Sends the same random traffic through Orrery, ns-3 and Linux, and prints how much their delays and losses differ.
 
-Usage: links.py NS3_LINKS LINUX_LINKS, with ORRERY_PROGRAM set and tests/network in PYTHONPATH.
+Usage: links.py NS3_LINKS LINUX_LINKS, with ORRERY_PROGRAM set and tests/engine/network in PYTHONPATH.
 Linux takes part only with ORRERY_REAL_TCP=1, which needs root.
 """
 import collections

@@ -6,9 +6,9 @@
 #include <memory>
 #include <string>
 
+#include "base/core/check.h"
 #include "bench/platforms.h"
 #include "bench/side_by_side.h"
-#include "core/check.h"
 #include "engine/world.h"
 
 namespace orrery::bench {

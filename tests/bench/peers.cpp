@@ -7,8 +7,8 @@
 
 #include <ns3/simulator.h>
 
+#include "base/core/check.h"
 #include "bench/side_by_side.h"
-#include "core/check.h"
 #include "run/run.h"
 #include "scenario/loader.h"
 #include "support/locations.h"

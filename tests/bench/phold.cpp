@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "base/core/check.h"
 #include "bench/platforms.h"
 #include "bench/side_by_side.h"
-#include "core/check.h"
 #include "engine/fabric.h"
 #include "engine/world.h"
 #include "run/fingerprint.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "core/network_spec.h"
+#include "base/core/network_spec.h"
 
 namespace orrery::bench {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "core/check.h"
-#include "kit/program_binding.h"
+#include "base/core/check.h"
+#include "parts/kit/program_binding.h"
 #include "run/run.h"
 #include "scenario/loader.h"
 #include "support/locations.h"

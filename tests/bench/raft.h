@@ -2,7 +2,7 @@
 // fingerprint and all checkers on, and the same protocol written as SimGrid programs are: actors and mailboxes.
 #pragma once
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery::bench {
 

@@ -1,15 +1,15 @@
 #include <memory>
 #include <string>
 
+#include "base/core/check.h"
 #include "bench/platforms.h"
 #include "bench/raft.h"
 #include "bench/side_by_side.h"
-#include "core/check.h"
 #include "engine/world.h"
-#include "patterns/leader_election/election_liveness.h"
-#include "patterns/leader_election/election_safety.h"
-#include "patterns/leader_election/one_vote_per_term.h"
-#include "patterns/leader_election/raft.h"
+#include "parts/raft/checks/election_liveness.h"
+#include "parts/raft/checks/election_safety.h"
+#include "parts/raft/checks/one_vote_per_term.h"
+#include "parts/raft/raft.h"
 #include "run/fingerprint.h"
 
 namespace orrery::bench {

@@ -11,16 +11,16 @@
 
 #include <fmt/format.h>
 
+#include "base/core/check.h"
+#include "base/core/random.h"
+#include "base/core/value_text.h"
 #include "bench/side_by_side.h"
-#include "core/check.h"
-#include "core/random.h"
-#include "core/value_text.h"
 #include "run/launch.h"
 #include "run/run.h"
-#include "run_file/format.h"
-#include "run_file/frame.h"
-#include "run_file/sqlite.h"
-#include "run_file/writer.h"
+#include "run/run_file/format.h"
+#include "run/run_file/frame.h"
+#include "run/run_file/sqlite.h"
+#include "run/run_file/writer.h"
 #include "scenario/loader.h"
 #include "support/locations.h"
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "core/time.h"
+#include "base/core/time.h"
 #include "support/temporary_folder.h"
 
 namespace orrery {

@@ -4,7 +4,7 @@ import resource
 import subprocess
 from pathlib import Path
 
-SCENARIO = Path(__file__).resolve().parents[1] / "network/cases/concurrent-uploads.yaml"
+SCENARIO = Path(__file__).resolve().parents[1] / "engine/network/cases/concurrent-uploads.yaml"
 
 
 def cpu_seconds(clients: int, servers: int) -> float:

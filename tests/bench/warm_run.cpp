@@ -8,9 +8,9 @@
 
 #include <fmt/format.h>
 
+#include "base/core/check.h"
+#include "base/core/value_text.h"
 #include "bench/side_by_side.h"
-#include "core/check.h"
-#include "core/value_text.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <string>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery::bench {
 

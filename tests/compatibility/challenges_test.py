@@ -8,7 +8,7 @@ from harness import LAST_RELEASE, RELEASED, ROOT, ProgramTest
 RELEASE = "d752f762"
 # The version and the digest of lunch-rush, as the samples record them.
 VERSION, DIGEST = "0.4.0 (d752f76)", "cac9a19f9e3a1ea3"
-DESIGN = ROOT / "tests/challenge/designs/lunch-rush.yaml"
+DESIGN = ROOT / "tests/teaching/challenge/designs/lunch-rush.yaml"
 # The exercises whose stages have not changed since the last release, with their digests there.
 EXERCISES = {"circuit-breaker": "beb6b6727260df7b", "event-sourcing": "90b54309a7e32d08",
              "leader-election": "f3e9397e2f9621d4", "sharded-store": "b69ee1f5d8a05a18"}
@@ -87,7 +87,7 @@ class Challenges(ProgramTest):
         self.orrery("exercise", "./term", "start")
         solved = DESIGN.with_name("moving-day.yaml")
         # Version 0.4 fixed this timeout, so the challenge has no range for it.
-        stalled = ROOT / "tests/challenge/loopholes/moving-day.stalled-backfill.forbidden.yaml"
+        stalled = ROOT / "tests/teaching/challenge/loopholes/moving-day.stalled-backfill.forbidden.yaml"
         for challenge, design, points in (("./term", solved, 100), ("./term", stalled, 0),
                                           ("start/term.yaml", stalled, 0)):
             graded = self.json("grade", challenge, design, "--jobs=1", "--out=out")

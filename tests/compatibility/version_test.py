@@ -20,7 +20,7 @@ class Version(ProgramTest):
         self.assertGreater(ordered(self.number()), max(ordered(number) for number, _ in RELEASES))
 
     def test_the_python_package_has_the_same_number(self) -> None:
-        project = (ROOT / "sim/python/pyproject.toml").read_text()
+        project = (ROOT / "sim/bridges/python/pyproject.toml").read_text()
         self.assertEqual(re.findall(r'(?m)^version = "(.*)"$', project), [self.number()])
 
     def test_the_changelog_begins_with_this_number(self) -> None:

@@ -4,7 +4,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "engine/fabric.h"
 
 using namespace orrery;

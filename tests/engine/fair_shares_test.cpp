@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "platform_fixture.h"
 
 using namespace orrery;

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "core/life_cycle.h"
+#include "base/core/life_cycle.h"
 #include "support/test_world.h"
 
 namespace orrery::test {

@@ -1,6 +1,6 @@
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "engine/node_clock.h"
 
 using namespace orrery;

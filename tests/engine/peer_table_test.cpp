@@ -4,7 +4,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 
 using namespace orrery;
 

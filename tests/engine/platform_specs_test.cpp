@@ -2,7 +2,7 @@
 #include <cmath>
 #include <csignal>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "engine/platform_check.h"
 #include "engine/platform_paths.h"
 #include "platform_fixture.h"

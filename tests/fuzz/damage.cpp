@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 
 namespace orrery::fuzz {
 

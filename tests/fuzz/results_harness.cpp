@@ -1,10 +1,10 @@
 #include <cstdlib>
 
-#include "commands/batch/command_batch.h"
-#include "commands/batch/command_rerun.h"
+#include "apps/cli/batch/command_batch.h"
+#include "apps/cli/batch/command_rerun.h"
 #include "damage.h"
-#include "experiment/storage/stored_results.h"
 #include "harnesses.h"
+#include "study/experiment/storage/stored_results.h"
 
 namespace orrery::fuzz {
 

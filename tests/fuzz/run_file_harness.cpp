@@ -1,20 +1,20 @@
 #include <algorithm>
 
-#include "commands/export/exports.h"
-#include "commands/inspect/command_diff.h"
-#include "commands/inspect/command_log.h"
-#include "commands/inspect/command_state.h"
-#include "commands/inspect/command_why.h"
-#include "commands/replay/command_replay.h"
+#include "apps/cli/export/exports.h"
+#include "apps/cli/inspect/command_diff.h"
+#include "apps/cli/inspect/command_log.h"
+#include "apps/cli/inspect/command_state.h"
+#include "apps/cli/inspect/command_why.h"
+#include "apps/cli/replay/command_replay.h"
+#include "bridges/export/catalog.h"
 #include "damage.h"
-#include "export/catalog.h"
 #include "harnesses.h"
 #include "run/metrics.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/frame.h"
+#include "run/run_file/replay.h"
+#include "run/run_file/sqlite.h"
 #include "run/summary_queries.h"
-#include "run_file/closing.h"
-#include "run_file/frame.h"
-#include "run_file/replay.h"
-#include "run_file/sqlite.h"
 
 namespace orrery::fuzz {
 

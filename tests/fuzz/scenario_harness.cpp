@@ -1,4 +1,4 @@
-#include "commands/validate/command_validate.h"
+#include "apps/cli/validate/command_validate.h"
 #include "harnesses.h"
 #include "run/outline.h"
 #include "scenario/loader.h"

@@ -1,6 +1,6 @@
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/input/data_files.h"
 #include "harnesses.h"
-#include "input/data_files.h"
 
 namespace orrery::fuzz {
 

@@ -1,21 +1,21 @@
+#include "bridges/trace_import/catalog.h"
+#include "bridges/trace_import/cleaning/clean.h"
+#include "bridges/trace_import/limits/limits.h"
+#include "bridges/trace_import/model/draft.h"
+#include "bridges/trace_import/reading/read_traces.h"
 #include "harnesses.h"
-#include "import/catalog.h"
-#include "import/cleaning/clean.h"
-#include "import/limits/limits.h"
-#include "import/model/draft.h"
-#include "import/reading/read_traces.h"
 
 namespace orrery::fuzz {
 
 void fuzz_traces(std::string_view input) {
-  static_cast<void>(tracing::looks_like_traces(input));
-  tracing::cleaning::Pseudonyms pseudonyms(tracing::UnknownWords::hidden);
-  auto recording = tracing::read_traces({{"traces.json", input}}).and_then([&](tracing::SpanSet set) {
-    return tracing::clean(std::move(set), pseudonyms);
+  static_cast<void>(trace_import::looks_like_traces(input));
+  trace_import::cleaning::Pseudonyms pseudonyms(trace_import::UnknownWords::hidden);
+  auto recording = trace_import::read_traces({{"traces.json", input}}).and_then([&](trace_import::SpanSet set) {
+    return trace_import::clean(std::move(set), pseudonyms);
   });
   if (!recording) return;
-  const tracing::Limits limits = tracing::infer_limits(*recording);
-  static_cast<void>(tracing::draft_yaml(tracing::make_draft(*recording, limits)));
+  const trace_import::Limits limits = trace_import::infer_limits(*recording);
+  static_cast<void>(trace_import::draft_yaml(trace_import::make_draft(*recording, limits)));
 }
 
 }  // namespace orrery::fuzz

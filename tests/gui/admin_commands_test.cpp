@@ -1,4 +1,4 @@
-#include "editing/admin_commands.h"
+#include "view/actions/admin_commands.h"
 
 #include <algorithm>
 #include <set>
@@ -8,10 +8,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/command_offers.h"
+#include "engine/faults/command_offers.h"
 #include "gui/run_files.h"
 #include "patterns/registry.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
 #include "support/golden_text.h"
 
 namespace orrery::gui {
@@ -35,20 +35,20 @@ struct OperatedRun {
     for (const std::string& one : overrides) options.insert(options.end(), {"--set", one});
     return options;
   }
-  RunMoment moment() const { return {scenario, session->file(), session->frame(), marks}; }
+  view::RunMoment moment() const { return {scenario, session->file(), session->frame(), marks}; }
   NodeId node(std::string_view text) const { return session->file().find_node(text).value_or(kNoNode); }
   std::vector<std::string> labels(const picture::Subject& subject) const {
     std::vector<std::string> all;
-    for (const AdminCommand& command : commandsFor(moment(), subject)) all.push_back(command.label);
+    for (const view::AdminCommand& command : view::commandsFor(moment(), subject)) all.push_back(command.label);
     return all;
   }
-  AdminCommand command(const picture::Subject& subject, const std::string& label) const {
+  view::AdminCommand command(const picture::Subject& subject, const std::string& label) const {
     REQUIRE_THAT(labels(subject), Catch::Matchers::VectorContains(label));
-    const auto all = commandsFor(moment(), subject);
-    return *std::ranges::find(all, label, &AdminCommand::label);
+    const auto all = view::commandsFor(moment(), subject);
+    return *std::ranges::find(all, label, &view::AdminCommand::label);
   }
-  std::vector<std::string> overrides(const AdminCommand& one) const {
-    return overridesWith(session->file(), one.settings, one.faults, session->time());
+  std::vector<std::string> overrides(const view::AdminCommand& one) const {
+    return view::overridesWith(session->file(), one.settings, one.faults, session->time());
   }
   std::int64_t field(std::string_view nodeName, Name which) const {
     const run_file::ShownField* shown = session->frame().state.nodes[index(node(nodeName))].field(which.id());
@@ -58,7 +58,7 @@ struct OperatedRun {
   std::string name;
   test::MadeRun run;
   std::unique_ptr<RunSession> session;
-  Marks marks;
+  view::Marks marks;
   Scenario scenario;
 };
 
@@ -120,32 +120,32 @@ TEST_CASE("a chunk moves to any shard but its owner, and missing options are ask
   CHECK(run.command(chunk, "Move this chunk to shard-2").faults ==
         std::vector<std::string>{"move-range: shard-2, key: 7"});
   CHECK_THAT(run.labels(chunk), !Catch::Matchers::VectorContains<std::string>("Move this chunk to shard-1"));
-  const AdminCommand move = run.command({.node = run.node("shard-1")}, "Move a chunk to shard-1");
+  const view::AdminCommand move = run.command({.node = run.node("shard-1")}, "Move a chunk to shard-1");
   REQUIRE(move.asks.size() == 2);  // key and force_jumbo
-  CHECK_THAT(errorOfOverrides(run.session->file(), run.overrides(move.answered({{"key", "first"}}))),
+  CHECK_THAT(view::errorOfOverrides(run.session->file(), run.overrides(move.answered({{"key", "first"}}))),
              Catch::Contains("key"));
-  CHECK(errorOfOverrides(run.session->file(), run.overrides(move.answered({{"key", "3"}}))) == "");
-  const AdminCommand configure = run.command({.name = "user"}, "Reconfigure the calls from user to router");
-  CHECK(errorOfOverrides(run.session->file(), run.overrides(configure.answered({{"calls.router.timeout", "2s"}}))) ==
-        "");
+  CHECK(view::errorOfOverrides(run.session->file(), run.overrides(move.answered({{"key", "3"}}))) == "");
+  const view::AdminCommand configure = run.command({.name = "user"}, "Reconfigure the calls from user to router");
+  CHECK(view::errorOfOverrides(run.session->file(),
+                               run.overrides(configure.answered({{"calls.router.timeout", "2s"}}))) == "");
 }
 
 TEST_CASE("one strike of a repeated fault on a link is ended") {
   const OperatedFile file;
   const OperatedRun before(file.path(), 5_s);
-  CHECK(commandsToEndFaults(before.moment(), {before.node("shard-1")}).empty());
-  const auto endings = commandsToEndFaults(before.moment(), {before.node("user-1"), before.node("router-1")});
+  CHECK(view::commandsToEndFaults(before.moment(), {before.node("shard-1")}).empty());
+  const auto endings = view::commandsToEndFaults(before.moment(), {before.node("user-1"), before.node("router-1")});
   REQUIRE(endings.size() == 1);
   const OperatedRun after(file.path(), 6_s, before.overrides(endings.front()));
-  CHECK(commandsToEndFaults(after.moment(), {}).empty());
+  CHECK(view::commandsToEndFaults(after.moment(), {}).empty());
   after.session->seek(Instant::at(9_s));
-  CHECK(commandsToEndFaults(after.moment(), {}).size() == 1);
+  CHECK(view::commandsToEndFaults(after.moment(), {}).size() == 1);
 }
 
 TEST_CASE("a route advances through the steps of its plan, by commands to the controller") {
   const OperatedRun run("strangler-fig/first-migration", 2_s);
   const picture::Subject route{"route", "checkout"};
-  const AdminCommand first = run.command(route, "Advance checkout one step");
+  const view::AdminCommand first = run.command(route, "Advance checkout one step");
   CHECK(first.faults.front() == "set-route: migration, route: checkout, state: shadow");
   const OperatedRun next(run.name, 3_s, run.overrides(first));
   CHECK_THAT(next.command(route, first.label).faults.front(), Catch::Matchers::EndsWith("state: canary, share: 50%"));
@@ -165,23 +165,24 @@ TEST_CASE("a consumer is added to its group, and a projection is rebuilt") {
         "rebuild: read-model-1");
 }
 
-// tests/cli/systems has a receiver for every command.
+// tests/apps/cli/systems has a receiver for every command.
 TEST_CASE("every admin command is offered on some group, and is valid as offered") {
   std::string text = "orrery: 1\ntitle: All\nrun_for: 2s\nnetwork: { preset: lan }\nsystem:\n";
-  const QDir systems(QString::fromStdString(ORRERY_SOURCE_DIR "/tests/cli/systems"));
+  const QDir systems(QString::fromStdString(ORRERY_SOURCE_DIR "/tests/apps/cli/systems"));
   for (const QFileInfo& file : systems.entryInfoList(QDir::Files, QDir::Name))
     text += test::file_text(file.filePath().toStdString());
   text +=
       "  secure: { kind: ambassador, tls: { mode: mutual }, certificate: {}, calls: { service: { timeout: 1s } } }\n";
   const OperatedFile file(text + "  mine: { kind: program }\n");
-  const OperatedRun run(file.path(), 1500_ms, {}, {"--node=mine=" + ORRERY_SOURCE_DIR "/tests/composition/relay.py"});
+  const OperatedRun run(file.path(), 1500_ms, {},
+                        {"--node=mine=" + ORRERY_SOURCE_DIR "/tests/run/composition/relay.py"});
   std::set<std::string> offered;
   for (const Group& group : run.scenario.groups)
-    for (const AdminCommand& command : commandsFor(run.moment(), {.name = group.name})) {
+    for (const view::AdminCommand& command : view::commandsFor(run.moment(), {.name = group.name})) {
       const std::string& fault = command.faults.back();
       INFO(fault);
       if (offered.insert(fault.substr(0, fault.find(':'))).second && command.asks.empty())
-        CHECK(errorOfOverrides(run.session->file(), run.overrides(command)) == "");
+        CHECK(view::errorOfOverrides(run.session->file(), run.overrides(command)) == "");
     }
   for (const FaultVerb& verb : fault_verbs()) {
     INFO(verb.name.text());

@@ -175,7 +175,8 @@ faults: [{ id: own, at: 4s, pause: api }]
 
 TEST_CASE("the colour of a weak point follows its harm, and a mark shows the surprise", "[slow]") {
   AnalysedWindow one;
-  one.reruns([&] { one.window.open(QString::fromStdString(ORRERY_SOURCE_DIR "/tests/outcome/systems/monitor.yaml")); });
+  one.reruns(
+      [&] { one.window.open(QString::fromStdString(ORRERY_SOURCE_DIR "/tests/run/outcome/systems/monitor.yaml")); });
   one.analyse("weak-points");
   const auto faceOf = [&](const char* id) { return one.button(id).grab().toImage().pixelColor(3, 8); };
   CHECK(one.button("cell/0").text().startsWith("! <1% fail"));
@@ -227,9 +228,9 @@ TEST_CASE("a variant and its found failure are compared by name, each with a cur
   CHECK(compared.stage(1).accessibleName().startsWith("Stage of Found: "));
   CHECK_THAT(compared.summary().toStdString(), Catch::Contains("Messages for mailer lost"));
   for (const Comparison::Side& side : compared.comparison().sides()) {
-    const auto table = readSeries(side.session->file().path(), 20, [](double) { return true; });
+    const auto table = view::readSeries(side.session->file().path(), 20, [](double) { return true; });
     REQUIRE(table);
-    const auto lost = std::ranges::find(table->series, "lost_messages", &Series::metric);
+    const auto lost = std::ranges::find(table->series, "lost_messages", &view::Series::metric);
     REQUIRE(lost != table->series.end());
     CHECK(lost->isRunningTotal);
     CHECK(lost->values.front().value_or(0) == 0);

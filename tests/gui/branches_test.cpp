@@ -9,8 +9,8 @@
 
 #include "gui/patience.h"
 #include "gui/run_files.h"
-#include "editing/branch_scenario.h"
 #include "presenters/comparison.h"
+#include "view/actions/branch_scenario.h"
 #include "views/common/scene_header.h"
 #include "views/common/timeline.h"
 #include "views/compare/compare_room.h"
@@ -122,7 +122,7 @@ TEST_CASE("two runs move under one playhead and are compared up to where they pa
   a.selectNode(a.file().find_node("server-2"));
   CHECK(b.selectedNode() == b.file().find_node("server-2"));
   REQUIRE(test::comes(compared));
-  const RunsCompared& found = *(*comparison)->found();
+  const view::RunsCompared& found = *(*comparison)->found();
   CHECK_FALSE(found.areSame);
   CHECK(found.partsAt == Instant::at(200000001_ns));
   CHECK_THAT(found.notes.back(), Catch::Contains("Only after the change: crash of server-1"));
@@ -158,11 +158,11 @@ TEST_CASE("the room of two runs has two large scenes over one timeline, and the 
 
 TEST_CASE("a run is the same as itself") {
   const test::MadeRun one(kScenario.toStdString());
-  const auto found = compareRuns(one.path(), one.path(), [] { return true; });
+  const auto found = view::compareRuns(one.path(), one.path(), [] { return true; });
   REQUIRE(found);
   CHECK(found->areSame);
   CHECK(found->changes.empty());
-  CHECK_FALSE(compareRuns(one.path(), one.path() + ".gone", [] { return true; }));
+  CHECK_FALSE(view::compareRuns(one.path(), one.path() + ".gone", [] { return true; }));
 }
 
 TEST_CASE("a branch saved as a scenario gives the very same run") {
@@ -170,7 +170,7 @@ TEST_CASE("a branch saved as a scenario gives the very same run") {
                              {"--set", "system.server.heartbeat=20ms", "--set", kBroken.toStdString(), "--set",
                               "faults.break-1.for=50ms", "--set", "system.server.pre_vote=true"});
   const auto session = broken.session();
-  const auto text = scenarioOfBranch(session->file().head());
+  const auto text = view::scenarioOfBranch(session->file().head());
   REQUIRE(text);
   const QTemporaryDir folder;
   const QString path = folder.filePath("saved.yaml");
@@ -184,7 +184,7 @@ TEST_CASE("a branch saved as a scenario gives the very same run") {
 
 TEST_CASE("a fault is written below the others, wherever these stand") {
   const std::string fault = "{ at: 2s, crash: server-1 }", head = "orrery: 1\n";
-  const auto with = [&](const std::string& text) { return withFault(text, "break-1", fault).value(); };
+  const auto with = [&](const std::string& text) { return view::withFault(text, "break-1", fault).value(); };
   const std::string line = "- { id: break-1, at: 2s, crash: server-1 }\n";
   CHECK(with(head) == head + "\nfaults:\n  " + line);
   CHECK(with(head + "faults:\n    - { at: 1s, crash: server-1 }  # why\n\n# of show\nshow: {}\n") ==
@@ -194,7 +194,7 @@ TEST_CASE("a fault is written below the others, wherever these stand") {
   CHECK(with(head + "faults: [{ at: 1s, crash: server-1 }]\n") ==
         head + "faults: [{ at: 1s, crash: server-1 }, { id: break-1, at: 2s, crash: server-1 }]\n");
   CHECK(with(head + "faults:\nrun_for: 1s\n") == head + "faults:\n  " + line + "run_for: 1s\n");
-  CHECK_FALSE(withFault("[", "break-1", fault));
+  CHECK_FALSE(view::withFault("[", "break-1", fault));
 }
 
 }  // namespace

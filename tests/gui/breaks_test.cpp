@@ -1,26 +1,26 @@
-#include "editing/breaks.h"
+#include "view/actions/breaks.h"
 
 #include <QPoint>
 
 #include "gui/run_files.h"
-#include "editing/admin_commands.h"
+#include "view/actions/admin_commands.h"
 
 namespace orrery::gui {
 namespace {
 
 using namespace literals;
 
-std::vector<std::string> titlesOf(const std::vector<Break>& all) {
+std::vector<std::string> titlesOf(const std::vector<view::Break>& all) {
   std::vector<std::string> titles;
-  for (const Break& one : all) titles.push_back(one.title);
+  for (const view::Break& one : all) titles.push_back(one.title);
   return titles;
 }
 
 TEST_CASE("what is done for a while lasts a round fifth of the run") {
-  CHECK(whileOf(10_s) == 2_s);
-  CHECK(whileOf(60_s) == 10_s);
-  CHECK(whileOf(500_ms) == 100_ms);
-  CHECK(whileOf(1_ns) == 1_ns);
+  CHECK(view::whileOf(10_s) == 2_s);
+  CHECK(view::whileOf(60_s) == 10_s);
+  CHECK(view::whileOf(500_ms) == 100_ms);
+  CHECK(view::whileOf(1_ns) == 1_ns);
 }
 
 TEST_CASE("a fault by hand has everything shown before it, and nothing else") {
@@ -28,24 +28,24 @@ TEST_CASE("a fault by hand has everything shown before it, and nothing else") {
   const auto session = run.session();
   session->seekEvent(RecordId{40});
   const Instant shown = session->time();
-  CHECK(breakTime(session->file(), session->frame()) == shown + 1_ns);
+  CHECK(view::breakTime(session->file(), session->frame()) == shown + 1_ns);
   session->seek(shown + 1_ns);
-  CHECK(breakTime(session->file(), session->frame()) == shown + 1_ns);
+  CHECK(view::breakTime(session->file(), session->frame()) == shown + 1_ns);
 }
 
 TEST_CASE("a node that is up can be broken, one that is down can only be started") {
   const test::MadeRun run("leader-election/leader-crash", {"--until", "3s"});
   const auto session = run.session();
   session->seek(Instant::at(2500_ms));
-  const auto up = breaksOf(session->file(), session->frame(), *session->file().find_node("server-1"));
+  const auto up = view::breaksOf(session->file(), session->frame(), *session->file().find_node("server-1"));
   REQUIRE(up.size() >= 6);
   CHECK(up[0].title == "&Crash");
-  CHECK(lastingFor(up[0], 2_s).told == "crash server-1 for 2 s");
-  CHECK(lastingFor(up[0], 2_s).faults == std::vector<std::string>{"crash: server-1, for: 2s"});
-  CHECK(lastingFor(up[0], {}).faults == std::vector<std::string>{"crash: server-1"});
-  const auto down = breaksOf(session->file(), session->frame(), *session->file().find_node("server-2"));
+  CHECK(view::lastingFor(up[0], 2_s).told == "crash server-1 for 2 s");
+  CHECK(view::lastingFor(up[0], 2_s).faults == std::vector<std::string>{"crash: server-1, for: 2s"});
+  CHECK(view::lastingFor(up[0], {}).faults == std::vector<std::string>{"crash: server-1"});
+  const auto down = view::breaksOf(session->file(), session->frame(), *session->file().find_node("server-2"));
   CHECK(titlesOf(down) == std::vector<std::string>{"&Restart"});
-  CHECK(lastingFor(down[0], 2_s).faults == std::vector<std::string>{"restart: server-2"});
+  CHECK(view::lastingFor(down[0], 2_s).faults == std::vector<std::string>{"restart: server-2"});
 }
 
 TEST_CASE("a supervised group offers rollouts, and a rollback once there has been one") {
@@ -53,7 +53,7 @@ TEST_CASE("a supervised group offers rollouts, and a rollback once there has bee
   const auto session = run.session();
   const auto lastOffer = [&](Duration at, const char* node) {
     session->seek(Instant::at(at));
-    return breaksOf(session->file(), session->frame(), *session->file().find_node(node)).back().faults.at(0);
+    return view::breaksOf(session->file(), session->frame(), *session->file().find_node(node)).back().faults.at(0);
   };
   CHECK(lastOffer(1_s, "web-1") == "rolling-update: web, set: { error_rate: 100% }");
   CHECK(lastOffer(4_s, "web-4") == "rollout-undo: web");
@@ -69,16 +69,16 @@ TEST_CASE("whatever a menu offers, the scenario takes", "[slow]") {
                                         : std::vector<std::string>{"--until", "100ms"});
   const auto session = run.session();
   session->seek(Instant::at(50_ms));
-  std::vector<Break> all;
+  std::vector<view::Break> all;
   for (std::size_t i = 0; i < session->file().info().nodes.size(); ++i)
-    for (Break& one : breaksOf(session->file(), session->frame(), NodeId{static_cast<std::uint32_t>(i)}))
+    for (view::Break& one : view::breaksOf(session->file(), session->frame(), NodeId{static_cast<std::uint32_t>(i)}))
       all.push_back(std::move(one));
   const std::string first = session->file().info().nodes[0].name, last = session->file().info().nodes.back().name;
-  for (Break& one : breaksOfLink(first, last)) all.push_back(std::move(one));
-  for (Break& one : breaksOfCut({{first}, {last}}, 1_s)) all.push_back(std::move(one));
+  for (view::Break& one : view::breaksOfLink(first, last)) all.push_back(std::move(one));
+  for (view::Break& one : view::breaksOfCut({{first}, {last}}, 1_s)) all.push_back(std::move(one));
   std::vector<std::string> faults;
-  for (const Break& one : all) faults.insert(faults.end(), {one.faults.at(0), lastingFor(one, 1_s).faults.at(0)});
-  const std::vector<std::string> changes = overridesWith(session->file(), {}, faults, Instant::at(50_ms));
+  for (const view::Break& one : all) faults.insert(faults.end(), {one.faults.at(0), view::lastingFor(one, 1_s).faults.at(0)});
+  const std::vector<std::string> changes = view::overridesWith(session->file(), {}, faults, Instant::at(50_ms));
   std::vector<std::string> arguments{"run", scenario, "--quiet", "--until", "20ms"};
   for (const std::string& change : changes) arguments.insert(arguments.end(), {"--set", change});
   const test::Outcome outcome = test::run_command(ORRERY_PROGRAM, arguments);
@@ -88,7 +88,7 @@ TEST_CASE("whatever a menu offers, the scenario takes", "[slow]") {
 }
 
 TEST_CASE("a line is offered as one partition between its two sides") {
-  const auto offered = breaksOfCut({{"a", "b"}, {"c", "d", "e", "f"}}, 2_s);
+  const auto offered = view::breaksOfCut({{"a", "b"}, {"c", "d", "e", "f"}}, 2_s);
   CHECK(offered[0].faults == std::vector<std::string>{"partition: a and b <-> c and d and e and f, for: 2s"});
   CHECK(offered[0].title == "&Cut a and b from c, d and 2 more for 2 s");
 }

@@ -12,14 +12,14 @@ using namespace orrery::literals;
 
 namespace {
 
-const Series* find(const SeriesTable& table, std::string_view metric, std::string_view of) {
-  for (const Series& series : table.series)
+const view::Series* find(const view::SeriesTable& table, std::string_view metric, std::string_view of) {
+  for (const view::Series& series : table.series)
     if (series.metric == metric && series.of == of && !series.isRunningTotal) return &series;
   return nullptr;
 }
 
-SeriesTable tableOf(const RunSession& session, std::size_t buckets) {
-  auto table = readSeries(session.file().path(), buckets, [](double) { return true; });
+view::SeriesTable tableOf(const RunSession& session, std::size_t buckets) {
+  auto table = view::readSeries(session.file().path(), buckets, [](double) { return true; });
   REQUIRE(table.has_value());
   return *std::move(table);
 }
@@ -28,10 +28,10 @@ SeriesTable tableOf(const RunSession& session, std::size_t buckets) {
 
 TEST_CASE("what is counted in buckets adds up to what the run counted") {
   const auto session = leaderCrash().session();
-  const SeriesTable table = tableOf(*session, 16);
+  const view::SeriesTable table = tableOf(*session, 16);
   for (const auto& [metric, of] : {std::pair("operations", "client"), std::pair("messages_delivered", ""),
                                    std::pair("elections", "server"), std::pair("leaderless_time", "server")}) {
-    const Series* series = find(table, metric, of);
+    const view::Series* series = find(table, metric, of);
     REQUIRE(series != nullptr);
     double sum = 0;
     for (const auto& value : series->values) sum += value.value_or(0);
@@ -46,28 +46,28 @@ TEST_CASE("what is counted in buckets adds up to what the run counted") {
 
 TEST_CASE("expectations on metrics have their windows, bounds and verdicts") {
   const auto session = leaderCrash().session();
-  const SeriesTable table = tableOf(*session, 8);
+  const view::SeriesTable table = tableOf(*session, 8);
   REQUIRE(table.bounds.size() == 2);
-  const ExpectedBound& leaderless = table.bounds[0];
+  const view::ExpectedBound& leaderless = table.bounds[0];
   CHECK(table.series[leaderless.series].metric == "leaderless_time");
   CHECK(leaderless.from == Instant::at(2_s));
   CHECK(leaderless.bound.value_or(0) == Approx(700e6));
   CHECK(leaderless.verdict == Verdict::held);
-  const ExpectedBound& success = table.bounds[1];
+  const view::ExpectedBound& success = table.bounds[1];
   CHECK(success.isLeast);
   CHECK(success.bound.value_or(0) == Approx(0.999));
 }
 
 TEST_CASE("a bound on a sum is held against the running total in its window, which ends at the figure of the verdict") {
   const auto session = leaderCrash().session();
-  const SeriesTable table = tableOf(*session, 64);
-  const ExpectedBound& bound = table.bounds[0];
-  const Series& total = table.series[bound.series];
+  const view::SeriesTable table = tableOf(*session, 64);
+  const view::ExpectedBound& bound = table.bounds[0];
+  const view::Series& total = table.series[bound.series];
   REQUIRE(total.metric == "leaderless_time");
   CHECK(total.isRunningTotal);
   // Below the slices that it adds up.
   REQUIRE(bound.series > 0);
-  const Series& slices = table.series[bound.series - 1];
+  const view::Series& slices = table.series[bound.series - 1];
   CHECK(slices.metric == "leaderless_time");
   CHECK_FALSE(slices.isRunningTotal);
   std::optional<double> before;
@@ -81,20 +81,20 @@ TEST_CASE("a bound on a sum is held against the running total in its window, whi
   // The crash at 2 s, and not what the start of the run had taken.
   CHECK(total.whole.value_or(0) == Approx(161e6).margin(1e6));
   CHECK(slices.whole.value_or(0) == Approx(330e6).margin(1e6));
-  for (const ExpectedBound& one : table.bounds)
+  for (const view::ExpectedBound& one : table.bounds)
     if (table.series[one.series].metric == "success_rate") CHECK_FALSE(table.series[one.series].isRunningTotal);
 }
 
 TEST_CASE("an expectation that is held against another variant has no bound in the charts of one") {
   const test::MadeRun run("ambassador/endpoint-crash", {"--variant", "checked", "--until", "1s"});
-  const SeriesTable table = tableOf(*run.session(), 8);
+  const view::SeriesTable table = tableOf(*run.session(), 8);
   CHECK_FALSE(table.bounds.empty());
-  for (const ExpectedBound& bound : table.bounds) CHECK(table.series[bound.series].metric != "goodput");
+  for (const view::ExpectedBound& bound : table.bounds) CHECK(table.series[bound.series].metric != "goodput");
 }
 
 TEST_CASE("a computation that is stopped comes to nothing") {
   const auto session = leaderCrash().session();
-  const auto table = readSeries(session->file().path(), 8, [](double) { return false; });
+  const auto table = view::readSeries(session->file().path(), 8, [](double) { return false; });
   REQUIRE_FALSE(table.has_value());
   CHECK(table.error().empty());
 }

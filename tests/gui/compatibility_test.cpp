@@ -1,10 +1,10 @@
 // The window with texts of format 1 and with runs recorded by other versions.
-#include "editing/knob_values.h"
+#include "base/input/installation.h"
 #include "gui/patience.h"
 #include "gui/run_files.h"
-#include "input/installation.h"
 #include "presenters/branches.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
+#include "scenario/editing/knob_values.h"
 
 namespace orrery::gui {
 namespace {
@@ -13,8 +13,8 @@ TEST_CASE("a knob reads and edits a text of format 1 that has an old name") {
   const std::string text = "orrery: 1\nsystem:\n  store: { kind: event-store, delivery: { retries: 2 } }  # mine\n";
   Knob knob;
   knob.path = "system.store.delivery.max_attempts";
-  CHECK(knobValues(text, {knob}, "", {}).value_or(std::vector<KnobValue>()).at(0).value == "3");
-  CHECK(withSetting(text, "", knob.path, "6").value_or("") ==
+  CHECK(editing::knobValues(text, {knob}, "", {}).value_or(std::vector<editing::KnobValue>()).at(0).value == "3");
+  CHECK(editing::withSetting(text, "", knob.path, "6").value_or("") ==
         "orrery: 2\nsystem:\n  store: { kind: event-store, delivery: { max_attempts: 6 } }  # mine\n");
 }
 

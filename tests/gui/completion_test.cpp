@@ -1,4 +1,4 @@
-#include "editing/completion.h"
+#include "scenario/editing/completion.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>
@@ -16,7 +16,7 @@ std::string offeredIn(QString text) {
   const qsizetype cursor = text.indexOf(u'@');
   QStringList all;
   text.remove(cursor, 1);
-  for (const Completion& one : completionsAt(text.toStdString(), text.left(cursor).toStdString()).all)
+  for (const editing::Completion& one : editing::completionsAt(text.toStdString(), text.left(cursor).toStdString()).all)
     all << QString::fromStdString(one.text).trimmed();
   return all.join(u' ').toStdString();
 }
@@ -58,7 +58,7 @@ TEST_CASE("completion leaves prose alone, and takes a text that breaks off anywh
   CHECK(offeredIn("}]},: :\nrun@") == "run_for:");
   const std::string text = test::scenarioText("circuit-breaker/cascade").toStdString();
   for (std::size_t end = 0; end <= text.size(); ++end)
-    REQUIRE(completionsAt(text.substr(0, end), text.substr(0, end)).typed <= end);
+    REQUIRE(editing::completionsAt(text.substr(0, end), text.substr(0, end)).typed <= end);
 }
 
 TEST_CASE("typing narrows what is offered, and Return takes it") {

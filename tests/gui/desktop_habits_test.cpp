@@ -11,15 +11,15 @@
 #include <QTextBlock>
 #include <QTextDocument>
 
-#include "builder/placements.h"
-#include "editing/card_places.h"
+#include "base/input/installation.h"
 #include "gui/gallery_window.h"
 #include "gui/run_files.h"
 #include "gui/texts.h"
-#include "input/installation.h"
 #include "models/qt_text.h"
 #include "models/save_file.h"
+#include "study/builder/placements.h"
 #include "support/golden_text.h"
+#include "view/actions/card_places.h"
 #include "views/build/edit_column.h"
 #include "views/build/stage_builder.h"
 #include "views/common/verdict_button.h"
@@ -218,19 +218,19 @@ TEST_CASE("a card is duplicated and deleted, and parts are added, while the othe
 
 TEST_CASE("a new card takes the nearest free place on the stage") {
   const std::vector<scene::Rect> cards{{0.4, 0, 0.2, 1}};
-  CHECK(freePlace({0.15, 0.33}, {0.2, 0.2}, cards) == Vec2{0.15, 0.33});
-  CHECK(norm(freePlace({0.55, 0.5}, {0.2, 0.2}, cards) - Vec2{0.71, 0.5}) < 0.011);
-  CHECK(freePlace({-1, 0}, {0.2, 0.2}, cards) == Vec2{0.1, 0.1});
+  CHECK(view::freePlace({0.15, 0.33}, {0.2, 0.2}, cards) == view::Vec2{0.15, 0.33});
+  CHECK(view::norm(view::freePlace({0.55, 0.5}, {0.2, 0.2}, cards) - view::Vec2{0.71, 0.5}) < 0.011);
+  CHECK(view::freePlace({-1, 0}, {0.2, 0.2}, cards) == view::Vec2{0.1, 0.1});
 }
 
 TEST_CASE("a new consumer skips no messages") {
   OwnFile one;
-  SystemBuilder system = one.window.desk().system().with("orrery: 1\ntitle: Mine\nrun_for: 4s\nsystem:\n");
+  builder::SystemBuilder system = one.window.desk().system().with("orrery: 1\ntitle: Mine\nrun_for: 4s\nsystem:\n");
   std::string last;
   for (const char* kind : {"client", "broker", "consumer"}) {
-    const auto places = placementsOf(system, {Block::Type::group, kind, kind, ""}).value();
-    system =
-        system.with(std::ranges::find(places, std::exchange(last, kind), &PatternChoice::group)->apply(system).value());
+    const auto places = builder::placementsOf(system, {builder::Block::Type::group, kind, kind, ""}).value();
+    system = system.with(
+        std::ranges::find(places, std::exchange(last, kind), &builder::PatternChoice::group)->apply(system).value());
   }
   REQUIRE(system.errors().empty());
   one.write(qt(system.text()));

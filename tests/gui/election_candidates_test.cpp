@@ -1,6 +1,6 @@
 // The election panel's model in runs with leases.
 #include "gui/run_files.h"
-#include "presentation/patterns/leader_election/candidacies.h"
+#include "view/patterns/leader_election/candidacies.h"
 
 namespace orrery::gui {
 namespace {
@@ -11,7 +11,7 @@ struct ElectionRun {
   ElectionRun(const std::string& scenario, const std::vector<std::string>& options) : run(scenario, options) {
     REQUIRE(candidacies.contests().size() == 1);
   }
-  const Contest& contest() const { return candidacies.contests().front(); }
+  const view::Contest& contest() const { return candidacies.contests().front(); }
   std::vector<NodeId> leadersAt(Duration time) const { return candidacies.leadersAt(contest(), Instant::at(time)); }
   std::vector<NodeId> queueAt(Duration time) const { return candidacies.queueAt(contest(), Instant::at(time)); }
   std::string leaseAt(NodeId node, Duration time) const { return candidacies.leaseText(node, Instant::at(time)); }
@@ -19,9 +19,9 @@ struct ElectionRun {
 
   test::MadeRun run;
   std::unique_ptr<RunSession> session = run.session();
-  Ribbons roles{session->file(), kRoleField.id()};
-  Outages outages{session->file()};
-  Candidacies candidacies{session->file(), roles, outages};
+  view::Ribbons roles{session->file(), kRoleField.id()};
+  view::Outages outages{session->file()};
+  view::Candidacies candidacies{session->file(), roles, outages};
 };
 
 TEST_CASE("the election panel shows a crashed leader's lease run down, and the next in the queue take over") {

@@ -70,7 +70,8 @@ TEST_CASE("a typed change of an example keeps the cursor, and one Undo restores 
 
 TEST_CASE("a batch and its runs keep the measure of the scene", "[slow]") {
   BatchWindow one;
-  one.window.runScenario({QString::fromStdString(ORRERY_SOURCE_DIR "/tests/outcome/systems/orders.yaml"), 1, {}, {}});
+  one.window.runScenario(
+      {QString::fromStdString(ORRERY_SOURCE_DIR "/tests/run/outcome/systems/orders.yaml"), 1, {}, {}});
   REQUIRE(one.settles());
   const Metric* metric = one.window.room()->claims().at(0)->metric;
   REQUIRE(metric->harm == Harm::backlog);

@@ -3,9 +3,9 @@
 #include <QMenu>
 #include <catch2/catch.hpp>
 
-#include "builder/system_sketch.h"
 #include "gui/gallery_window.h"
-#include "presentation/text_metrics.h"
+#include "study/builder/system_sketch.h"
+#include "view/text_metrics.h"
 #include "views/common/pill.h"
 #include "views/common/settings_dialog.h"
 #include "views/stage/action_card.h"
@@ -72,7 +72,8 @@ TEST_CASE("a figure and its unit stay on one line") {
 
 TEST_CASE("only an empty system invites a drop, and a faulty one does not") {
   const auto invites = [](const std::string& groups) {
-    return isBlank({scenario_text_as("orrery: 1\ntitle: Mine\nrun_for: 1s\nsystem: " + groups, "mine.yaml"), {}});
+    return builder::isBlank(
+        {scenario_text_as("orrery: 1\ntitle: Mine\nrun_for: 1s\nsystem: " + groups, "mine.yaml"), {}});
   };
   CHECK(invites("{}"));
   CHECK_FALSE(invites("{ web: { kind: servise } }"));

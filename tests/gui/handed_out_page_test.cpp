@@ -1,4 +1,4 @@
-// The window's export of a page. tests/export tests the page itself.
+// The window's export of a page. tests/bridges/export tests the page itself.
 #include <filesystem>
 
 #include <QTest>

@@ -16,7 +16,8 @@ namespace {
 struct FormOfKnobs {
   explicit FormOfKnobs(const std::string& name, const std::string& variant = {}) {
     const Scenario scenario = load_scenario(name).value();
-    form.setKnobs(knobValues(scenario.source, scenario.knobs, variant).value_or(std::vector<KnobValue>()));
+    form.setKnobs(
+        editing::knobValues(scenario.source, scenario.knobs, variant).value_or(std::vector<editing::KnobValue>()));
   }
   QDoubleSpinBox& openDuration() const {
     const auto all = form.findChildren<QDoubleSpinBox*>();

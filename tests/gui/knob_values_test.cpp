@@ -1,10 +1,10 @@
-#include "editing/knob_values.h"
+#include "scenario/editing/knob_values.h"
 
 #include <catch2/catch.hpp>
 
-#include "editing/knob_scale.h"
-#include "editing/load_level.h"
-#include "editing/setting_field.h"
+#include "scenario/editing/knob_scale.h"
+#include "scenario/editing/load_level.h"
+#include "scenario/editing/setting_field.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
 #include "support/suite.h"
@@ -34,7 +34,7 @@ const std::string kKnobText =
 
 std::string changed(const std::string& path, const std::string& value, const std::string& variant = {},
                     const std::string& text = kKnobText) {
-  const auto edited = withSetting(text, variant, path, value);
+  const auto edited = editing::withSetting(text, variant, path, value);
   return edited ? *edited : "error: " + edited.error();
 }
 
@@ -42,10 +42,10 @@ TEST_CASE("a form reads and changes a deployment that has the names of Kubernete
   const std::string head = "system:\n  web:\n    kind: service\n    deployment:\n";
   const std::string text = head + "      replicas: 3\n      livenessProbe: { periodSeconds: 5 }\n      maxReplicas: 6\n";
   const std::string probe = "system.web.deployment.liveness_probe";
-  const YamlNode root = treeOf(text, {}).value();
-  CHECK(givenValue(root, "system.web.count") == "3");
-  CHECK(givenValue(root, probe + ".period") == "5s");
-  CHECK(givenValue(root, probe + ".periodSeconds") == "5");
+  const YamlNode root = editing::treeOf(text, {}).value();
+  CHECK(editing::givenValue(root, "system.web.count") == "3");
+  CHECK(editing::givenValue(root, probe + ".period") == "5s");
+  CHECK(editing::givenValue(root, probe + ".periodSeconds") == "5");
   CHECK(changed("system.web.count", "4", {}, text).find("replicas: 4") != std::string::npos);
   CHECK(changed(probe + ".period", "2s", {}, text).find("{ periodSeconds: 2 }") != std::string::npos);
   CHECK(changed("system.web.deployment.autoscale", "", {}, changed(probe, "", {}, text)) == head + "      replicas: 3\n");
@@ -55,12 +55,12 @@ TEST_CASE("knobs and fields take the units of Kubernetes") {
   Knob knob;
   knob.low = "100m";
   knob.high = "2";
-  CHECK(KnobScale::of(knob, nullptr).value().read("0.5") == 500);
+  CHECK(editing::KnobScale::of(knob, nullptr).value().read("0.5") == 500);
   knob.low = "0";
   knob.high = "1Gi";
-  CHECK(KnobScale::of(knob, nullptr).value().read("256Mi") == 0.25);
-  CHECK(changeOf(fieldOf({"cpu", ParameterType::cores, "500m", "", ""}), "2").yaml == "2");
-  CHECK(changeOf(fieldOf({"surge", ParameterType::count_or_percent, "25%", "", ""}), "1").yaml == "1");
+  CHECK(editing::KnobScale::of(knob, nullptr).value().read("256Mi") == 0.25);
+  CHECK(editing::changeOf(editing::fieldOf({"cpu", ParameterType::cores, "500m", "", ""}), "2").yaml == "2");
+  CHECK(editing::changeOf(editing::fieldOf({"surge", ParameterType::count_or_percent, "25%", "", ""}), "1").yaml == "1");
 }
 
 TEST_CASE("the load counts the operations of clients that send any") {
@@ -76,7 +76,7 @@ system:
 faults: [{ at: 1s, overload: user, factor: 2 }]
 )", "load.yaml", "load", ""});
   REQUIRE(scenario);
-  CHECK(loadLevelOf(*scenario).text == "34/s (base)");
+  CHECK(editing::loadLevelOf(*scenario).text == "34/s (base)");
 }
 
 // The one line that the change made another, or added.
@@ -88,10 +88,10 @@ std::string changedLine(const std::string& path, const std::string& value, const
   return after.substr(line, after.find('\n', line) - line);
 }
 
-std::string valueOf(const std::string& path, const std::string& variant = {}, const Overrides& overrides = {}) {
+std::string valueOf(const std::string& path, const std::string& variant = {}, const editing::Overrides& overrides = {}) {
   Knob knob;
   knob.path = path;
-  const auto values = knobValues(kKnobText, {knob}, variant, overrides);
+  const auto values = editing::knobValues(kKnobText, {knob}, variant, overrides);
   REQUIRE(values);
   return values->front().value + (values->front().isGiven ? "" : " (default)");
 }
@@ -109,11 +109,11 @@ TEST_CASE("a knob stands at what the text says, the variant instead of it, an ov
 TEST_CASE("a knob of a part that is not there says what is missing") {
   Knob knob;
   knob.path = "system.client.calls.server.breaker.wait_open";
-  const auto values = knobValues(kKnobText, {knob}, {});
+  const auto values = editing::knobValues(kKnobText, {knob}, {});
   REQUIRE(values);
   CHECK(values->front().missing == "breaker");
   knob.path = "system.client.calls.server.timeout";
-  CHECK(knobValues(kKnobText, {knob}, {})->front().missing.empty());
+  CHECK(editing::knobValues(kKnobText, {knob}, {})->front().missing.empty());
 }
 
 TEST_CASE("a value is changed where the text says it, and nothing around it") {
@@ -158,9 +158,9 @@ TEST_CASE("what cannot be changed in its place says why") {
 }
 
 // The values that a form can give it.
-std::vector<std::string> valuesOf(const KnobValue& knob) {
+std::vector<std::string> valuesOf(const editing::KnobValue& knob) {
   if (!knob.knob.values.empty()) return knob.knob.values;
-  const auto scale = KnobScale::of(knob.knob, knob.parameter);
+  const auto scale = editing::KnobScale::of(knob.knob, knob.parameter);
   REQUIRE(scale);
   return {scale->text(scale->low()), scale->text(scale->low() + scale->step()), scale->text(scale->high())};
 }
@@ -176,14 +176,14 @@ TEST_CASE("every knob of every scenario of the library can be turned to every va
     std::vector<std::string> variants{""};
     for (const Variant& variant : scenario->variants) variants.push_back(variant.id);
     for (const std::string& variant : variants) {
-      const auto knobs = knobValues(source->text, scenario->knobs, variant);
+      const auto knobs = editing::knobValues(source->text, scenario->knobs, variant);
       REQUIRE(knobs);
-      for (const KnobValue& knob : *knobs) {
+      for (const editing::KnobValue& knob : *knobs) {
         if (!knob.missing.empty()) continue;
         for (const std::string& value : valuesOf(knob)) {
           INFO(entry.name << " " << variant << ": " << knob.knob.path << " = " << value);
           const std::string after = changed(knob.knob.path, value, variant, source->text);
-          const auto now = knobValues(after, {knob.knob}, variant);
+          const auto now = editing::knobValues(after, {knob.knob}, variant);
           REQUIRE(now);
           CHECK(now->front().value == value);
           CHECK(now->front().isGiven);
@@ -203,24 +203,24 @@ TEST_CASE("every knob of every scenario of the library can be turned to every va
   CHECK(turned > (test::is_quick_suite() ? 10 : 100));
 }
 
-KnobScale scaleOf(const std::string& low, const std::string& high, const Parameter* parameter = nullptr) {
+editing::KnobScale scaleOf(const std::string& low, const std::string& high, const Parameter* parameter = nullptr) {
   Knob knob;
   knob.low = low;
   knob.high = high;
-  const auto scale = KnobScale::of(knob, parameter);
+  const auto scale = editing::KnobScale::of(knob, parameter);
   REQUIRE(scale);
   return *scale;
 }
 
 TEST_CASE("a range knob has one unit, in which every text of its kind is read and written") {
-  const KnobScale waits = scaleOf("500ms", "10s");
+  const editing::KnobScale waits = scaleOf("500ms", "10s");
   CHECK(waits.unit() == "ms");
   CHECK(waits.high() == 10'000);
   CHECK(waits.read("1.5s") == 1500);
   CHECK(waits.text(1500) == "1500ms");
   CHECK_FALSE(waits.read("5").has_value());
   CHECK_FALSE(waits.read("uniform 1ms..3ms").has_value());
-  const KnobScale shares = scaleOf("0%", "50%");
+  const editing::KnobScale shares = scaleOf("0%", "50%");
   CHECK(shares.unit() == "%");
   CHECK(shares.text(12.5) == "12.5%");
   CHECK(scaleOf("0s", "200ms").unit() == "ms");
@@ -230,7 +230,7 @@ TEST_CASE("a range knob has one unit, in which every text of its kind is read an
 TEST_CASE("a whole number is turned in whole steps") {
   Parameter whole{};
   whole.type = ParameterType::integer;
-  const KnobScale scale = scaleOf("5", "50", &whole);
+  const editing::KnobScale scale = scaleOf("5", "50", &whole);
   CHECK(scale.step() == 1);
   CHECK(scale.decimals() == 0);
   CHECK(scaleOf("10", "1000", &whole).step() == 10);
@@ -240,10 +240,10 @@ TEST_CASE("a whole number is turned in whole steps") {
 
 TEST_CASE("what is no range of figures has no scale") {
   Knob knob;
-  CHECK_FALSE(KnobScale::of(knob, nullptr).has_value());
+  CHECK_FALSE(editing::KnobScale::of(knob, nullptr).has_value());
   knob.low = "150ms..300ms";
   knob.high = "1s..2s";
-  CHECK_FALSE(KnobScale::of(knob, nullptr).has_value());
+  CHECK_FALSE(editing::KnobScale::of(knob, nullptr).has_value());
 }
 
 }  // namespace

@@ -12,7 +12,7 @@
 
 #include "gui/patience.h"
 #include "gui/run_files.h"
-#include "presentation/theme.h"
+#include "view/theme.h"
 #include "views/compare/compare_room.h"
 #include "views/panels/charts.h"
 

@@ -10,9 +10,9 @@
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
-#include "presentation/run_scenario.h"
-#include "presentation/slow_motion.h"
 #include "presenters/playback.h"
+#include "view/run_scenario.h"
+#include "view/slow_motion.h"
 #include "views/stage/stage.h"
 #include "views/window/passage_dialog.h"
 
@@ -64,7 +64,7 @@ struct FilmedStage {
 
   std::unique_ptr<RunSession> session = leaderCrash().session();
   std::optional<Scenario> scenario = run_file::scenario_of(session->file());
-  Marks marks{session->file()};
+  view::Marks marks{session->file()};
   Playback playback{*session, marks};
   Stage stage{*session, marks, playback, scenario.value().show};
   QTemporaryDir folder;
@@ -77,7 +77,7 @@ TEST_CASE("the dialog proposes round times") {
     for (const QLineEdit* field : one.stage.findChildren<QLineEdit*>()) proposed << field->text();
     QApplication::activeModalWidget()->close();
   });
-  filmPassage(one.stage, *one.session, one.playback, TimeSpan{Instant::nanoseconds(3'086'373'783), 500_ms}, {});
+  filmPassage(one.stage, *one.session, one.playback, view::TimeSpan{Instant::nanoseconds(3'086'373'783), 500_ms}, {});
   CHECK(proposed.join(' ').toStdString() == "3.086s 3.586s");
 }
 

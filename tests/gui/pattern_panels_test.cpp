@@ -6,9 +6,9 @@
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
-#include "patterns/ambassador/ambassador_events.h"
-#include "presentation/patterns/ambassador/proxy_requests.h"
-#include "presentation/patterns/circuit_breaker/breaker_model.h"
+#include "parts/calls/ambassador_events.h"
+#include "view/patterns/ambassador/proxy_requests.h"
+#include "view/patterns/circuit_breaker/breaker_model.h"
 #include "views/panels/panel.h"
 #include "views/panels/panel_view.h"
 
@@ -74,12 +74,12 @@ TEST_CASE("a run whose nodes show their state in words has a panel of states, wh
 
 TEST_CASE("a breaker's states follow one another without a gap, and its counts are those of the events") {
   const auto session = firstTrip().session();
-  BreakerModel history(session->file());
+  view::BreakerModel history(session->file());
   while (history.readOn(100)) {
   }
   REQUIRE_FALSE(history.lanes().empty());
   bool opened = false;
-  for (const BreakerLane& lane : history.lanes()) {
+  for (const view::BreakerLane& lane : history.lanes()) {
     CHECK(lane.periods.front().state == BreakerState::closed);
     for (std::size_t i = 1; i < lane.periods.size(); ++i) {
       CHECK(lane.periods[i - 1].to == lane.periods[i].from());
@@ -89,7 +89,7 @@ TEST_CASE("a breaker's states follow one another without a gap, and its counts a
         CHECK(lane.periods[i].why.find("reached the threshold, 50%") != std::string::npos);
     }
     std::size_t heard = 0;
-    for (const CallCounts& counts : history.counts(lane.node)) heard += counts.heard;
+    for (const view::CallCounts& counts : history.counts(lane.node)) heard += counts.heard;
     std::size_t expected = 0;
     for (const auto& event :
          session->file().events_of(RecordKind::event, name_id("breaker_heard"), RecordId{1}, 1'000'000))
@@ -101,14 +101,14 @@ TEST_CASE("a breaker's states follow one another without a gap, and its counts a
 
 TEST_CASE("every request of an ambassador has its attempts in order and ends as its last event says") {
   const auto session = slowReplica().session();
-  ProxyRequests model(session->file());
+  view::ProxyRequests model(session->file());
   while (model.readOn(1000)) {
   }
   const auto requests = model.between(Instant::at(11_s), Instant::at(11500_ms));
   REQUIRE(requests.size() > 10);
   std::size_t retried = 0;
-  for (const ProxyRequest& request : requests) {
-    if (request.outcome.end == AttemptEnd::open) continue;
+  for (const view::ProxyRequest& request : requests) {
+    if (request.outcome.end == view::AttemptEnd::open) continue;
     const Record end = session->file().event(request.outcome.event)->record;
     CHECK(static_cast<std::int64_t>(request.attempts.size()) == end.b);
     CHECK(request.from + Duration::nanoseconds(end.c) == request.outcome.time);
@@ -116,7 +116,7 @@ TEST_CASE("every request of an ambassador has its attempts in order and ends as 
       CHECK(request.attempts[i].number == static_cast<std::int64_t>(i) + 1);
       if (i + 1 == request.attempts.size()) continue;
       ++retried;
-      CHECK(request.attempts[i].outcome.end == AttemptEnd::timedOut);
+      CHECK(request.attempts[i].outcome.end == view::AttemptEnd::timedOut);
       CHECK(request.attempts[i].outcome.time - request.attempts[i].from == 100_ms);
     }
     CHECK(&model.until(request.accepted).back() == &request);
@@ -148,7 +148,7 @@ TEST_CASE("a click on a backlog shows the way of a message from close by, and Es
   const test::MadeRun run("publish-subscribe/poison-message", {"--variant", "put-aside"});
   const auto session = run.session();
   const auto view = shownPanel(*session, "topics", {760, 300});
-  const TimeSpan whole = view->axis().span();
+  const view::TimeSpan whole = view->axis().span();
   QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, QPoint(400, view->rulerHeight() + 30));
   CHECK(view->textEquivalent().contains("attempt 1: delivered, started, processed, acknowledged"));
   CHECK(view->axis().span().length < whole.length / 10);

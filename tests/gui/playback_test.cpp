@@ -13,7 +13,7 @@ struct Player {
 
   test::MadeRun run{"leader-election/leader-crash", {"--until", "3s"}};
   std::unique_ptr<RunSession> session = run.session();
-  Marks marks{session->file()};
+  view::Marks marks{session->file()};
   Playback playback{*session, marks};
 };
 
@@ -79,7 +79,7 @@ TEST_CASE("stepping pauses, and a step back undoes a step") {
 TEST_CASE("who steps sees each vote half way") {
   const test::MadeRun run("leader-election/first-election");
   const auto session = run.session();
-  const Marks marks(session->file());
+  const view::Marks marks(session->file());
   Playback playback(*session, marks);
   int seen = 0;
   for (int i = 0; i < 60; ++i) {
@@ -95,7 +95,7 @@ TEST_CASE("who steps sees each vote half way") {
 TEST_CASE("playing to the next moment stops there, and asked again goes there at once") {
   Player player;
   player.session->seek(Instant::at(1_s));
-  const Mark* next = player.marks.after(player.session->event());
+  const view::Mark* next = player.marks.after(player.session->event());
   REQUIRE(next != nullptr);
   player.playback.playToNextMark();
   CHECK(player.playback.isPlaying());

@@ -1,12 +1,12 @@
-#include "presentation/patterns/sharding/key_space.h"
+#include "view/patterns/sharding/key_space.h"
 
 #include <QTest>
 #include <catch2/catch.hpp>
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
-#include "patterns/sharding/leaderless/token_ring.h"
-#include "patterns/sharding/sharding_events.h"
+#include "parts/sharding/leaderless/token_ring.h"
+#include "parts/sharding/sharding_events.h"
 #include "presenters/child_run.h"
 
 namespace orrery::gui {
@@ -19,7 +19,7 @@ std::size_t count(const run_file::RunFile& file, const DomainEvent& event) {
   return file.events_of(RecordKind::event, event.id(), RecordId{1}, 1'000'000).size();
 }
 
-double shares(const KeySpace& space, Instant time) {
+double shares(const view::KeySpace& space, Instant time) {
   double sum = 0;
   for (const NodeId shard : space.shards()) sum += space.shareOf(shard, time);
   return sum;
@@ -33,9 +33,9 @@ TEST_CASE(
   for (const char* variant : {"ring", "modulo"}) {
     const test::MadeRun run("sharding/add-a-shard", {"--variant", variant});
     const auto session = run.session();
-    KeySpace space(session->file());
-    CHECK(std::ranges::is_sorted(space.strips(), {}, [](const KeyStrip& strip) { return strip.range.from; }));
-    space.setOrder(KeySpace::Order::shards);
+    view::KeySpace space(session->file());
+    CHECK(std::ranges::is_sorted(space.strips(), {}, [](const view::KeyStrip& strip) { return strip.range.from; }));
+    space.setOrder(view::KeySpace::Order::shards);
     const NodeId added = *session->file().find_node("shard-11");
     CHECK(shares(space, Instant::at(1_s)) == Approx(1));
     CHECK(shares(space, Instant::at(3_s)) == Approx(1));
@@ -44,14 +44,14 @@ TEST_CASE(
     double top = 0;
     NodeId before = kNoNode;
     std::size_t moved = 0, underWay = 0, blocks = 0;
-    for (const KeyStrip& strip : space.strips()) {
+    for (const view::KeyStrip& strip : space.strips()) {
       CHECK(strip.top == Approx(top).margin(1e-9));
       top = strip.bottom;
       if (strip.first() != before) ++blocks;
       before = strip.first();
       moved += strip.owned.size() - 1;
       if (!strip.moving.empty() && strip.moving.back().to == Instant::max()) ++underWay;
-      for (const KeyStay& stay : strip.moving) CHECK(stay.from < stay.to);
+      for (const view::KeyStay& stay : strip.moving) CHECK(stay.from < stay.to);
     }
     CHECK(top == Approx(1));
     CHECK(blocks == 10);
@@ -62,11 +62,11 @@ TEST_CASE(
 TEST_CASE("a key that has most of its shard's requests is marked where it lies (long)") {
   const test::MadeRun run("sharding/hot-key");
   const auto session = run.session();
-  const KeySpace space(session->file());
+  const view::KeySpace space(session->file());
   REQUIRE_FALSE(space.hotSpots().empty());
-  const HotSpot& spot = space.hotSpots().front();
+  const view::HotSpot& spot = space.hotSpots().front();
   CHECK(spot.percent > 50);
-  const auto strip = std::ranges::upper_bound(space.strips(), space.placeOf(spot.position), {}, &KeyStrip::bottom);
+  const auto strip = std::ranges::upper_bound(space.strips(), space.placeOf(spot.position), {}, &view::KeyStrip::bottom);
   REQUIRE(strip != space.strips().end());
   CHECK(strip->first() == spot.stay.shard);
 }
@@ -76,7 +76,7 @@ TEST_CASE(
   const test::MadeRun run("sharding/leaderless-ring", {"--set", "system.store.value_size=32KiB", "--set",
                                                        "faults.leaves={ at: 7s, remove-shard: store-3 }"});
   const auto session = run.session();
-  const KeySpace space(session->file());
+  const view::KeySpace space(session->file());
   const auto store = [&](int number) { return *session->file().find_node("store-" + std::to_string(number)); };
   // Held against where keys really go.
   const auto checkShares = [&](Instant time, const std::vector<NodeId>& members) {
@@ -99,7 +99,7 @@ TEST_CASE(
   child.start();
   REQUIRE(test::comes(opened));
   auto file = run_file::RunFile::open(child.path().toStdString()).value();
-  UserWaits waits(file);
+  view::UserWaits waits(file);
   REQUIRE(QTest::qWaitFor(
       [&] {
         file.refresh();
@@ -108,7 +108,7 @@ TEST_CASE(
       },
       test::kPatienceMs));
   std::int64_t ended = 0, failed = 0;
-  for (const UserWaits::Wait& wait : waits.all()) {
+  for (const view::UserWaits::Wait& wait : waits.all()) {
     ended += wait.count;
     failed += wait.failed;
   }
@@ -122,8 +122,8 @@ TEST_CASE("keys that count up make a range hot, and no range where they are hash
   const auto hotIn = [](const std::string& variant) {
     const test::MadeRun run("sharding/increasing-keys", {"--variant", variant, "--until", "3s"});
     const auto session = run.session();
-    HotRanges hot(session->file());
-    hot.update(KeySpace(session->file()));
+    view::HotRanges hot(session->file());
+    hot.update(view::KeySpace(session->file()));
     return hot.all().size();
   };
   CHECK(hotIn("ranges") >= 12);

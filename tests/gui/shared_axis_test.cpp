@@ -11,11 +11,11 @@ TEST_CASE("the axis follows a passage until the user moves it, and then follows 
   const test::MadeRun run("leader-election/first-election");
   const auto session = run.session();
   SharedAxis& axis = SharedAxis::of(*session);
-  const TimeSpan passage{Instant::at(Duration::milliseconds(160)), Duration::milliseconds(10)};
+  const view::TimeSpan passage{Instant::at(Duration::milliseconds(160)), Duration::milliseconds(10)};
   axis.follow(passage, false);
-  const TimeSpan following = axis.span();
+  const view::TimeSpan following = axis.span();
   axis.zoom(2, passage.from);
-  const TimeSpan chosen = axis.span();
+  const view::TimeSpan chosen = axis.span();
   REQUIRE(chosen != following);
   axis.follow(passage, false);
   CHECK(axis.span() == chosen);
@@ -28,11 +28,11 @@ TEST_CASE("of the panels, only the space-time diagram zooms to a passage") {
   const test::MadeRun run("circuit-breaker/first-trip");
   const auto session = run.session();
   SharedAxis& axis = SharedAxis::of(*session);
-  const TimeSpan whole = axis.span();
+  const view::TimeSpan whole = axis.span();
   PanelTabs tabs(*session, Panel::Place::belowStage, nullptr);
   tabs.choose("breaker");
   tabs.setOpen(true);
-  axis.follow(TimeSpan{Instant::at(Duration::seconds(2)), Duration::milliseconds(1)}, false);
+  axis.follow(view::TimeSpan{Instant::at(Duration::seconds(2)), Duration::milliseconds(1)}, false);
   CHECK(axis.span() == whole);
   tabs.choose("spacetime");
   CHECK(axis.span().length < Duration::milliseconds(2));

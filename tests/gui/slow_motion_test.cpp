@@ -1,4 +1,4 @@
-#include "presentation/slow_motion.h"
+#include "view/slow_motion.h"
 
 #include <map>
 
@@ -10,33 +10,33 @@ namespace {
 
 using namespace literals;
 
-FollowedMessage message(Duration sent, Duration arrives) {
+view::FollowedMessage message(Duration sent, Duration arrives) {
   return {RecordId{}, NodeId{0}, NodeId{1}, kNoName, Instant::at(sent), Instant::at(arrives)};
 }
 
-std::int64_t wallMs(const PacedStretch& stretch) { return (stretch.to - stretch.from).nanoseconds() / stretch.rate; }
+std::int64_t wallMs(const view::PacedStretch& stretch) { return (stretch.to - stretch.from).nanoseconds() / stretch.rate; }
 
 TEST_CASE("a message is on its way for more than a second, and a wait of any length takes half of one") {
-  const Followed followed{{message(0_ms, 120_us), message(3_ms, 3200_us)},
-                          {{FollowedWait::For::disk, NodeId{1}, kNoName, Instant::at(120_us), Instant::at(3_ms)}}};
-  const std::vector<PacedStretch> stretches = paceOf(followed);
+  const view::Followed followed{{message(0_ms, 120_us), message(3_ms, 3200_us)},
+                          {{view::FollowedWait::For::disk, NodeId{1}, kNoName, Instant::at(120_us), Instant::at(3_ms)}}};
+  const std::vector<view::PacedStretch> stretches = view::paceOf(followed);
   REQUIRE(stretches.size() == 3);
   CHECK(wallMs(stretches[0]) == 1'200);
   CHECK(wallMs(stretches[1]) == 500);
   CHECK_FALSE(stretches[1].message);
-  CHECK(stretches[1].wait->what == FollowedWait::For::disk);
+  CHECK(stretches[1].wait->what == view::FollowedWait::For::disk);
   CHECK(wallMs(stretches[2]) == Approx(1200).margin(8));
 }
 
 TEST_CASE("of messages that are under way together the fastest is still seen") {
-  const std::vector<PacedStretch> stretches = paceOf({{message(0_ms, 100_us), message(50_us, 10_ms)}, {}});
+  const std::vector<view::PacedStretch> stretches = view::paceOf({{message(0_ms, 100_us), message(50_us, 10_ms)}, {}});
   REQUIRE(stretches.size() == 3);
   CHECK(stretches[0].rate == stretches[1].rate);
   CHECK(stretches[2].rate > 50 * stretches[1].rate);
 }
 
 TEST_CASE("a gap between messages is never slower than the messages") {
-  const std::vector<PacedStretch> stretches = paceOf({{message(0_ms, 100_us), message(101_us, 220_us)}, {}});
+  const std::vector<view::PacedStretch> stretches = view::paceOf({{message(0_ms, 100_us), message(101_us, 220_us)}, {}});
   REQUIRE(stretches.size() == 3);
   CHECK(stretches[1].rate >= stretches[0].rate);
 }
@@ -45,7 +45,7 @@ TEST_CASE("a gap between messages is never slower than the messages") {
 TEST_CASE("each vote of a first election is seen on its way for a second, and between them nothing stands still") {
   const test::MadeRun run("leader-election/first-election");
   const auto session = run.session();
-  const Marks marks(session->file());
+  const view::Marks marks(session->file());
   Playback playback(*session, marks);
   playback.setSelfDriven(false);
   playback.setSlowMotion({session->file(), {"campaign_started", "became_leader"}, {}});
@@ -84,16 +84,16 @@ TEST_CASE("each vote of a first election is seen on its way for a second, and be
 TEST_CASE("a scenario that names no moments has its faults, and the first of each event of its story") {
   const test::MadeRun run("circuit-breaker/first-trip");
   const auto session = run.session();
-  const SlowMotion slow(session->file(), {}, {});
+  const view::SlowMotion slow(session->file(), {}, {});
   std::vector<std::string> told;
-  for (const SlowMotion::Moment* moment = slow.after(RecordId{}); moment != nullptr; moment = slow.after(moment->event))
+  for (const view::SlowMotion::Moment* moment = slow.after(RecordId{}); moment != nullptr; moment = slow.after(moment->event))
     told.emplace_back(session->file().name(session->file().event(moment->event)->record.name));
   CHECK(std::count(told.begin(), told.end(), "outage") == 2);
   CHECK(std::count(told.begin(), told.end(), "breaker_opened") == 1);
 }
 
 TEST_CASE("without moments nothing is slowed down") {
-  SlowMotion none;
+  view::SlowMotion none;
   CHECK(none.at(Instant::at(2_s)) == nullptr);
   CHECK(none.nextChange(Instant::start()) == Instant::max());
 }

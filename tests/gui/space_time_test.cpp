@@ -24,7 +24,7 @@ TEST_CASE("the number of an attempt is read from what its message holds") {
 TEST_CASE("every message that was sent or arrived in a stretch is in its picture") {
   const auto session = leaderCrash().session();
   SpaceTime model(session->file());
-  const TimeSpan span{Instant::at(2150_ms), 20_ms};
+  const view::TimeSpan span{Instant::at(2150_ms), 20_ms};
   const SpaceTimePicture& picture = model.between(span);
   REQUIRE_FALSE(picture.isGathered);
   std::size_t expected = 0;

@@ -6,14 +6,14 @@
 #include <QTest>
 #include <QToolTip>
 
-#include "editing/card_places.h"
 #include "gui/golden_picture.h"
 #include "gui/run_files.h"
-#include "presentation/ribbon.h"
-#include "presentation/run_scenario.h"
-#include "presentation/text_metrics.h"
 #include "presenters/playback.h"
 #include "support/temporary_folder.h"
+#include "view/actions/card_places.h"
+#include "view/ribbon.h"
+#include "view/run_scenario.h"
+#include "view/text_metrics.h"
 #include "views/common/command_menu.h"
 #include "views/common/look.h"
 #include "views/stage/break_menus.h"
@@ -31,7 +31,7 @@ struct OnStage {
     room.resize(stage.size());
     room.show();
     stage.setFocus();
-    QObject::connect(&menus, &BreakMenus::wanted, [this](const Break& what) { injected = what.faults.at(0); });
+    QObject::connect(&menus, &BreakMenus::wanted, [this](const view::Break& what) { injected = what.faults.at(0); });
     QObject::connect(&commands, &CommandMenus::wanted,
                      [this](const QStringList& set) { injected = set.back().toStdString(); });
   }
@@ -77,7 +77,7 @@ struct OnStage {
   test::MadeRun run;
   std::unique_ptr<RunSession> session = run.session();
   Scenario scenario = run_file::scenario_of(session->file()).value();
-  Marks marks{session->file()};
+  view::Marks marks{session->file()};
   Playback playback{*session, marks};
   QWidget room;
   Stage stage{*session, marks, playback, scenario.show, &room};
@@ -158,7 +158,7 @@ TEST_CASE("the stage paints, describes and explains the crash of a leader") {
   CHECK(std::ranges::count_if(causes, [&](const auto& one) { return on.draws(one.event.record.id); }) >= 2);
 
   // In slow motion, a voter's card says why it has not answered yet.
-  on.playback.setSlowMotion(slowMotionOf(on.session->file(), on.scenario.show));
+  on.playback.setSlowMotion(view::slowMotionOf(on.session->file(), on.scenario.show));
   CHECK(std::ranges::any_of(causes, [&](const auto& one) {
     on.session->seek(one.event.record.time + 1_us);
     return on.stage.textEquivalent().contains("syncing to disk");
@@ -255,7 +255,7 @@ TEST_CASE("a dragged card stays where it is dropped, also in the saved scenario"
   OnStage on("circuit-breaker/first-trip", 500_ms);
   std::string saved;
   QObject::connect(&on.stage, &Stage::cardMoved, [&](const std::string&, const CardPlaces& places) {
-    saved = withPlaces(on.scenario.source, places).value();
+    saved = view::withPlaces(on.scenario.source, places).value();
   });
   const QPoint way(-60, 110);
   const QPointF caller = on.area("caller-1").center(), dropped = on.area("database-1").center() + way;
@@ -296,12 +296,12 @@ TEST_CASE("a breaker that an operator holds open is open in the scene, on its li
   CHECK(isOpen());
   on.session->seek(Instant::at(20900_ms));
   CHECK_FALSE(isOpen());
-  const Ribbons ribbons(on.session->file(), name_id("breaker"));
-  const RibbonPiece* piece = pieceAt(ribbons.of(on.node("payments-1")), Instant::at(15_s));
+  const view::Ribbons ribbons(on.session->file(), name_id("breaker"));
+  const view::RibbonPiece* piece = view::pieceAt(ribbons.of(on.node("payments-1")), Instant::at(15_s));
   REQUIRE(piece != nullptr);
   CHECK(piece->standing == Standing::refusing);
-  CHECK(std::ranges::any_of(on.marks.all(), [&](const Mark& mark) {
-    return mark.kind == MarkKind::role && mark.node == on.node("payments-1") && mark.tone == Tone::failing;
+  CHECK(std::ranges::any_of(on.marks.all(), [&](const view::Mark& mark) {
+    return mark.kind == view::MarkKind::role && mark.node == on.node("payments-1") && mark.tone == Tone::failing;
   }));
 }
 
@@ -366,7 +366,7 @@ TEST_CASE("a followed request is stepped through, and its later hops are not dra
   OnStage on("composed/shop", 2500_ms, {"--variant", "quiet-day", "--until", "3s"});
   on.stage.toggleFollowing();
   REQUIRE(on.stage.followed() != nullptr);
-  const RequestTrace& trace = on.stage.followed()->trace();
+  const view::RequestTrace& trace = on.stage.followed()->trace();
   on.session->seekEvent(trace.invoked);
   CHECK_FALSE(on.draws(trace.hops.back().ends));
   for (std::size_t i = 0; i < trace.hops.size(); ++i) on.stage.stepRequest(1);

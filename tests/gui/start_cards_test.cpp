@@ -2,12 +2,12 @@
 #include <algorithm>
 #include <map>
 
-#include "export/page/pace.h"
 #include "gui/run_files.h"
 #include "patterns/registry.h"
-#include "presentation/patterns/emblems.h"
-#include "presentation/run_scenario.h"
 #include "presenters/playback.h"
+#include "view/page/pace.h"
+#include "view/patterns/emblems.h"
+#include "view/run_scenario.h"
 
 namespace orrery::gui::start_card_tests {
 namespace {
@@ -40,7 +40,7 @@ Record recordOf(const Answer& answer, const page::Source& source) {
 double secondsInWindow(RunSession& session, const page::Source& source, const Record& answer) {
   Playback playback(session, source.marks);
   playback.setSelfDriven(false);
-  playback.setSlowMotion(slowMotionOf(source.file, source.show));
+  playback.setSlowMotion(view::slowMotionOf(source.file, source.show));
   playback.play();
   int frames = 0;
   for (; playback.isPlaying() && session.event() < answer.id; ++frames) playback.advance(Duration::milliseconds(20));

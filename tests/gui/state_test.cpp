@@ -8,7 +8,7 @@
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
-#include "presentation/ribbon.h"
+#include "view/ribbon.h"
 #include "views/panels/inspector.h"
 
 namespace orrery::gui {
@@ -88,16 +88,16 @@ TEST_CASE("the model of the inspector keeps Qt's rules while the moment moves") 
 TEST_CASE("a crash ends a piece of a ribbon, and the outage lasts until the restart") {
   const auto session = leaderCrash().session();
   const auto crash = session->file().events_of(RecordKind::crashed, kNoName, RecordId{1}, 1).front().record;
-  const Ribbons roles(session->file(), name_id("role"));
-  const RibbonPiece* before = pieceAt(roles.of(crash.node), crash.time - 1_ms);
+  const view::Ribbons roles(session->file(), name_id("role"));
+  const view::RibbonPiece* before = view::pieceAt(roles.of(crash.node), crash.time - 1_ms);
   REQUIRE(before != nullptr);
   CHECK(session->file().name(NameId{static_cast<std::uint32_t>(before->value)}) == "leader");
   CHECK(before->to == crash.time);
-  CHECK(pieceAt(roles.of(crash.node), crash.time + 1_ms) == nullptr);
-  const Outages outages(session->file());
+  CHECK(view::pieceAt(roles.of(crash.node), crash.time + 1_ms) == nullptr);
+  const view::Outages outages(session->file());
   REQUIRE(outages.of(crash.node).size() == 1);
   CHECK(outages.of(crash.node).front().from == crash.time);
-  CHECK(piecesBetween(roles.of(crash.node), crash.time - 1_ms, crash.time - 1_ms).size() == 1);
+  CHECK(view::piecesBetween(roles.of(crash.node), crash.time - 1_ms, crash.time - 1_ms).size() == 1);
 }
 
 TEST_CASE("the latest of a kind is found at or before an event") {

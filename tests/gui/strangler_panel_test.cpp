@@ -1,4 +1,4 @@
-#include "presentation/patterns/strangler_fig/route_history.h"
+#include "view/patterns/strangler_fig/route_history.h"
 
 #include <fstream>
 
@@ -15,11 +15,11 @@ TEST_CASE("a migration shows where routes stand, and how many entities both syst
   const test::MadeRun run("strangler-fig/half-written", {"--variant", "twice"});
   const auto session = run.session();
 
-  RouteHistory history(session->file());
+  view::RouteHistory history(session->file());
   while (history.readOn(5000)) {
   }
   REQUIRE(history.lanes().size() == 1);
-  const RouteLane& lane = history.lanes().front();
+  const view::RouteLane& lane = history.lanes().front();
   CHECK(lane.name == "orders");
   CHECK(lane.pieces.back().step.stage == strangler::Stage::shadow);
   const auto differing = [&](Duration at) { return lane.dataAt(Instant::at(at)).differing; };
@@ -45,10 +45,10 @@ TEST_CASE("each of two migrations shows the figures that it has alone", "[slow]"
     std::ofstream(path) << "orrery: 1\ntitle: Migrations\nrun_for: 4s\ncall_defaults: { timeout: 1s }\nsystem:" << groups;
     const test::MadeRun run(path);
     const auto session = run.session();
-    RouteHistory history(session->file(), facade);
+    view::RouteHistory history(session->file(), facade);
     while (history.readOn(5000)) {
     }
-    const RouteLane& lane = history.lanes().at(0);
+    const view::RouteLane& lane = history.lanes().at(0);
     std::vector<std::tuple<std::int64_t, double, std::uint32_t>> samples;
     for (Instant time = Instant::start(); time < Instant::at(4_s); time = time + 100_ms)
       samples.emplace_back(lane.between(Instant::start(), time).requests(), lane.dataAt(time).copied,

@@ -1,28 +1,28 @@
-#include "builder/system_builder.h"
+#include "study/builder/system_builder.h"
 
 #include <algorithm>
 
 #include <catch2/catch.hpp>
 
-#include "builder/system_sketch.h"
 #include "models/templates.h"
 #include "models/variant_edit.h"
 #include "patterns/registry.h"
+#include "study/builder/system_sketch.h"
 
 namespace orrery::gui {
 namespace {
 
 struct SystemInTheMaking {
-  SystemBuilder builder() const { return {scenario_text_as(text, "mine.yaml"), variant}; }
+  builder::SystemBuilder builder() const { return {scenario_text_as(text, "mine.yaml"), variant}; }
   void take(const EditedText& edited) {
     if (!edited) FAIL(edited.error());
     text = *edited;
   }
   void add(const std::string& name, std::string_view kind) { take(builder().withGroup(name, *find_node_kind(kind))); }
-  bool offers(const GroupLink& link) const {
+  bool offers(const builder::GroupLink& link) const {
     return std::ranges::count(builder().possibleLinks(link.from, link.target()), link) > 0;
   }
-  void connect(const GroupLink& link) {
+  void connect(const builder::GroupLink& link) {
     INFO(link.from << " " << link.setting << " " << link.to << "\n" << text);
     REQUIRE(offers(link));
     take(builder().withLink(link));
@@ -42,9 +42,9 @@ TEST_CASE("a client, an ambassador and a service are connected in either order")
   system.add("proxy", "ambassador");
   system.add("web", "service");
   system.add("other", "service");
-  std::vector<GroupLink> links{{"app", "", "proxy"}, {"proxy", "", "web"}};
+  std::vector<builder::GroupLink> links{{"app", "", "proxy"}, {"proxy", "", "web"}};
   if (GENERATE(false, true)) std::ranges::reverse(links);
-  for (const GroupLink& link : links) {
+  for (const builder::GroupLink& link : links) {
     CHECK_FALSE(system.offers({"web", "", "app"}));
     CHECK_FALSE(system.offers({"web", "publishes_to", "other"}));
     system.connect(link);
@@ -58,24 +58,24 @@ TEST_CASE("the sketch asks for a connection only where one is missing") {
   SystemInTheMaking system;
   system.add("web", "service");
   system.add("app", GENERATE("client", "ambassador", "consumer"));
-  CHECK_THAT(adviceFor(system.builder()), Catch::Matchers::StartsWith("app needs a connection"));
-  system.take(system.builder().without({ScenarioPart::Type::group, "app"}));
+  CHECK_THAT(builder::adviceFor(system.builder()), Catch::Matchers::StartsWith("app needs a connection"));
+  system.take(system.builder().without({builder::ScenarioPart::Type::group, "app"}));
   system.take(with_yaml_value(system.text, {"system", "web", "workers"}, "calls"));
-  CHECK_THAT(adviceFor(system.builder()), Catch::Matchers::StartsWith("The system cannot run yet"));
-  CHECK_THAT(sketchOf(system.builder(), {900, 400}).summary, Catch::Contains("incomplete"));
+  CHECK_THAT(builder::adviceFor(system.builder()), Catch::Matchers::StartsWith("The system cannot run yet"));
+  CHECK_THAT(builder::sketchOf(system.builder(), {900, 400}).summary, Catch::Contains("incomplete"));
 }
 
 TEST_CASE("a call's form shows the default policies, and switches one off") {
   SystemInTheMaking system;
   system.add("app", "client");
   system.add("web", "service");
-  system.take(system.builder().withSetting({ScenarioPart::Type::scenario}, {"call_defaults.timeout", "70ms"}));
-  system.take(system.builder().withSetting({ScenarioPart::Type::scenario}, {"call_defaults.retry", "{}"}));
-  const ScenarioPart call{ScenarioPart::Type::link, {}, {"app", "", "web"}};
+  system.take(system.builder().withSetting({builder::ScenarioPart::Type::scenario}, {"call_defaults.timeout", "70ms"}));
+  system.take(system.builder().withSetting({builder::ScenarioPart::Type::scenario}, {"call_defaults.retry", "{}"}));
+  const builder::ScenarioPart call{builder::ScenarioPart::Type::link, {}, {"app", "", "web"}};
   system.connect(call.link);
   const auto field = [&](const std::string& path) {
-    const PartForm form = formOf(system.builder().root(), call);
-    return *std::ranges::find(form.fields, path, &SettingField::path);
+    const builder::PartForm form = builder::formOf(system.builder().root(), call);
+    return *std::ranges::find(form.fields, path, &editing::SettingField::path);
   };
   CHECK(field("timeout").value.empty());
   CHECK(std::string(field("timeout").parameter.default_text) == "70ms");
@@ -83,10 +83,10 @@ TEST_CASE("a call's form shows the default policies, and switches one off") {
   const std::string before = system.text;
   system.take(system.builder().withSetting(call, {"retry", ""}));
   CHECK(field("retry").value.empty());
-  const std::vector<SettingDifference> changes = settingDifferences(before, system.text, {});
+  const std::vector<editing::SettingDifference> changes = editing::settingDifferences(before, system.text, {});
   REQUIRE(changes.size() == 1);
-  CHECK(wordsOf(changes[0], system.builder().root()).before == "on");
-  CHECK(wordsOf(changes[0], system.builder().root()).after == "off");
+  CHECK(editing::wordsOf(changes[0], system.builder().root()).before == "on");
+  CHECK(editing::wordsOf(changes[0], system.builder().root()).after == "off");
   system.take(withVariant(system.text, {}, "Plain", changes));
   CHECK(field("retry").value == "{}");
   system.variant = "plain";
@@ -101,11 +101,11 @@ TEST_CASE("groups that need each other are connected one link at a time") {
   system.add("shard", "shard");
   system.add("map", "shard-directory");
   CHECK_FALSE(system.offers({"shard", "directory", "router"}));
-  for (const GroupLink& link : std::vector<GroupLink>{{"user", "", "router"},
-                                                      {"router", "", "shard"},
-                                                      {"router", "directory", "map"},
-                                                      {"shard", "directory", "map"},
-                                                      {"map", "shards", "shard"}})
+  for (const builder::GroupLink& link : std::vector<builder::GroupLink>{{"user", "", "router"},
+                                                                        {"router", "", "shard"},
+                                                                        {"router", "directory", "map"},
+                                                                        {"shard", "directory", "map"},
+                                                                        {"map", "shards", "shard"}})
     system.connect(link);
   CHECK(system.errors() == "");
 }
@@ -131,10 +131,10 @@ TEST_CASE("every link that is offered in a starter leaves it valid (long)") {
   for (const Template& starter : std::span(starters).subspan(1, 8)) {
     SystemInTheMaking system{starter.text.toStdString()};
     system.add("extra", "service");
-    const SystemBuilder builder = system.builder();
+    const builder::SystemBuilder builder = system.builder();
     for (const std::string& group : builder.groups())
       for (const std::string& other : builder.groups())
-        for (const GroupLink& link : builder.possibleLinks(group, other))
+        for (const builder::GroupLink& link : builder.possibleLinks(group, other))
           CHECK(SystemInTheMaking{builder.withLink(link).value_or("")}.errors() == "");
   }
 }
@@ -154,18 +154,20 @@ variants:
   - { id: wide, set: { system.web.workers: 8 } }
 )",
                            "wide"};
-  const ScenarioPart web{ScenarioPart::Type::group, "web"}, call{ScenarioPart::Type::link, {}, {"app", "", "web"}};
-  const PartForm form = formOf(system.builder().root(), web);
-  CHECK(std::ranges::find(form.fields, "workers", &SettingField::path)->value == "8");
+  const builder::ScenarioPart web{builder::ScenarioPart::Type::group, "web"},
+      call{builder::ScenarioPart::Type::link, {}, {"app", "", "web"}};
+  const builder::PartForm form = builder::formOf(system.builder().root(), web);
+  CHECK(std::ranges::find(form.fields, "workers", &editing::SettingField::path)->value == "8");
   CHECK_THAT(system.builder().withSetting(web, {"workers", "many"}).error(), Catch::Matchers::StartsWith("expected"));
-  for (const SettingChange& change : {SettingChange{"count", ""}, {"workers", "9"}, {"data", "key-value"}})
+  for (const editing::SettingChange& change :
+       {editing::SettingChange{"count", ""}, {"workers", "9"}, {"data", "key-value"}})
     system.take(system.builder().withSetting(web, change));
   CHECK_THAT(system.text, Catch::Contains("web: { kind: service, workers: 2, data: key-value }  # small") &&
                               Catch::Contains("system.web.workers: 9"));
   system.take(system.builder().withSetting(call, {"retry.max_attempts", "2"}));
   CHECK_THAT(system.text, Catch::Contains("1s  # patience\n        retry: { max_attempts: 2 }\n"));
   std::vector<std::string> main;
-  for (const SettingField& field : formOf(system.builder().root(), call).fields)
+  for (const editing::SettingField& field : builder::formOf(system.builder().root(), call).fields)
     if (field.isMain && field.path.find('.') == std::string::npos) main.push_back(field.path);
   CHECK(main == std::vector<std::string>{"timeout", "retry", "breaker"});
   CHECK(system.errors() == "");
@@ -180,9 +182,9 @@ TEST_CASE("every kind can be added, and its form has all its settings", "[slow]"
     SystemInTheMaking system;
     const std::string name = system.builder().freeName(std::string(kind.name));
     system.add(name, kind.name);
-    const auto fields = formOf(system.builder().root(), {ScenarioPart::Type::group, name}).fields;
+    const auto fields = builder::formOf(system.builder().root(), {builder::ScenarioPart::Type::group, name}).fields;
     for (const Parameter& parameter : *kind.parameters)
-      CHECK(std::ranges::count(fields, parameter.path, &SettingField::path) == 1);
+      CHECK(std::ranges::count(fields, parameter.path, &editing::SettingField::path) == 1);
   }
 }
 

@@ -15,7 +15,7 @@ using namespace literals;
 TEST_CASE("a click on the timeline goes there, a click on a mark to its event, and keys go on from there") {
   const test::MadeRun run("leader-election/leader-crash", {"--until", "4s"});
   const auto session = run.session();
-  const Marks marks(session->file());
+  const view::Marks marks(session->file());
   const Claims claims;
   Timeline timeline(*session, marks, claims);
   timeline.resize(1000, 128);
@@ -36,7 +36,7 @@ TEST_CASE("a click on the timeline goes there, a click on a mark to its event, a
 
   // The zoom is that of the panels, and a click stays within it.
   QTest::keyClick(&timeline, Qt::Key_Plus);
-  CHECK(SharedAxis::of(*session).span() == TimeSpan{Instant::at(1_s), 2_s});
+  CHECK(SharedAxis::of(*session).span() == view::TimeSpan{Instant::at(1_s), 2_s});
   QTest::mouseClick(&timeline, Qt::LeftButton, {}, QPoint(1, 60));
   CHECK(session->time() == Instant::at(1_s));
   QTest::keyClick(&timeline, Qt::Key_0);

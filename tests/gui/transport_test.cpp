@@ -21,7 +21,7 @@ struct Bar {
   QToolButton& speed() { return *qobject_cast<QToolButton*>(bar.findChild<QMenu*>()->parent()); }
 
   std::unique_ptr<RunSession> session = leaderCrash().session();
-  Marks marks{session->file()};
+  view::Marks marks{session->file()};
   Playback playback{*session, marks};
   QWidget room;
   PlaybackActions actions = makePlaybackActions(room, playback, {});

@@ -11,7 +11,7 @@
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
 #include "views/editor/editor_desk.h"
 #include "views/stage/stage.h"
 #include "views/window/main_window.h"

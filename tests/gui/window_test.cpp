@@ -133,7 +133,7 @@ TEST_CASE("the panel and the stretch of time that one looks at stay when it is r
   one.window.openRunFile(QString::fromStdString(run.path()));
   REQUIRE(one.window.room()->bringToFront("charts"));
   one.window.room()->session().seek(Instant::at(110_ms));
-  const TimeSpan span{Instant::at(100_ms), 200_ms};
+  const view::TimeSpan span{Instant::at(100_ms), 200_ms};
   SharedAxis::of(one.window.room()->session()).show(span);
   one.opened.clear();
   one.window.runAgain({"leader-election/first-election", 2, {}, {}});
@@ -252,12 +252,12 @@ TEST_CASE("a passage to be filmed is marked on the time line, and is never empty
   test::letPass(1);
   auto& line = *room.findChild<Timeline*>();
   room.playback().toEnd();
-  CHECK(proposedPassage(room.session(), room.playback(), line.passage()) == TimeSpan{Instant::at(9500_ms), 500_ms});
+  CHECK(proposedPassage(room.session(), room.playback(), line.passage()) == view::TimeSpan{Instant::at(9500_ms), 500_ms});
   const QPoint from(line.width() / 2, line.height() - 2), to(line.width() / 4, from.y());
   QTest::mousePress(&line, Qt::LeftButton, Qt::ShiftModifier, from);
   QTest::mouseMove(&line, to);
   QTest::mouseRelease(&line, Qt::LeftButton, Qt::ShiftModifier, to);
-  const TimeSpan marked = proposedPassage(room.session(), room.playback(), line.passage());
+  const view::TimeSpan marked = proposedPassage(room.session(), room.playback(), line.passage());
   CHECK(marked.from.since_start().seconds() == Approx(2.5).margin(0.2));
   CHECK(marked.length.seconds() == Approx(2.5).margin(0.2));
   QTest::mouseClick(&line, Qt::LeftButton, {}, from);

@@ -14,12 +14,12 @@
 
 #include <nlohmann/json.hpp>
 
-#include "analysis/fuzz/child.h"
-#include "analysis/fuzz/recovery.h"
 #include "engine/world.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
+#include "study/fuzz/child.h"
+#include "study/fuzz/recovery.h"
 
 namespace {
 

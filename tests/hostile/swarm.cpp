@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "core/random.h"
+#include "base/core/random.h"
 
 namespace orrery::hostile {
 

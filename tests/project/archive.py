@@ -21,7 +21,7 @@ class Archive(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         cls.addClassCleanup(folder.cleanup)
         cls.folder = Path(folder.name)
-        subprocess.run(["/usr/bin/python3", "-B", ROOT / "sim/package/archive.py", os.environ["ORRERY_BUILD"],
+        subprocess.run(["/usr/bin/python3", "-B", ROOT / ".ci/package/archive.py", os.environ["ORRERY_BUILD"],
                         cls.folder, ".tar"], check=True, stdout=subprocess.DEVNULL)
         cls.archive, = cls.folder.iterdir()
         subprocess.run(["tar", "-xf", cls.archive], cwd=cls.folder, check=True)
@@ -72,7 +72,7 @@ class Archive(unittest.TestCase):
         self.assertEqual(said, "orrery batch: 2 runs in 1 task submitted to Slurm as job 7\n")
 
     def test_grading_with_the_hosts_python_and_the_archives_sandbox(self):
-        shutil.copy(ROOT / "tests/exercises/solutions/circuit_breaker.py", self.home / "mine.py")
+        shutil.copy(ROOT / "tests/teaching/exercises/solutions/circuit_breaker.py", self.home / "mine.py")
         python = Path("/usr/bin/python3").resolve()
         host = ["--proc", "/proc", "--dev", "/dev", "--ro-bind", python, "/usr/bin/python3"]
         for folder in ("/usr/lib", "/usr/lib64", "/lib", "/lib64"):
@@ -87,7 +87,7 @@ class Archive(unittest.TestCase):
         shutil.unpack_archive(self.home / "a.zip", self.home / "source")
         shutil.copy(self.home / "source/run_autograder", self.home)
         (self.home / "submission").mkdir()
-        shutil.copy(ROOT / "tests/exercises/solutions/circuit_breaker.py", self.home / "submission/mine.py")
+        shutil.copy(ROOT / "tests/teaching/exercises/solutions/circuit_breaker.py", self.home / "submission/mine.py")
         root = ["--bind", self.home, "/autograder", "--proc", "/proc", "--dev", "/dev", "--tmpfs", "/tmp"]
         for folder in ("/usr", "/bin", "/lib", "/lib64"):
             root += ["--ro-bind-try", folder, folder]

@@ -10,7 +10,7 @@ from urllib.parse import unquote, urlsplit
 import suite
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / "sim/site/book"))
+sys.path.append(str(ROOT / "sim/apps/site/book"))
 import build  # noqa: E402
 import pages  # noqa: E402
 

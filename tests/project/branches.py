@@ -1,9 +1,9 @@
-"""No function or method in sim/presentation has more than 30 branches."""
+"""No function or method in sim/view has more than 30 branches."""
 import re
 import unittest
 from pathlib import Path
 
-PRESENTATION = Path(__file__).resolve().parents[2] / "sim/presentation"
+PRESENTATION = Path(__file__).resolve().parents[2] / "sim/view"
 BRANCHES_MAX = 30
 NOT_CODE = re.compile(r"""//.*|/\*[\s\S]*?\*/|^#.*|R"(\w*)\([\s\S]*?\)\1"|"(?:\\.|[^"\\])*"|(?<!\w)'(?:\\.|[^'\\])*'""",
                       re.MULTILINE)

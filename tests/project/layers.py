@@ -24,8 +24,8 @@ MOVES = re.compile(r"(sim/)?(patterns|services)/\w+/(\w+_)?moves\.cpp")
 PATTERN_INTERFACE = {"patterns/registry.h", "patterns/risks.h", "patterns/presets.h", "patterns/unset_values.h",
                      "patterns/size_limits.h"}
 # The patterns themselves, their tables, and the exporters and commands that exist for one pattern.
-MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/commands/replay/command_replay.cpp", "gui/patterns/",
-                     "sim/presentation/patterns/", "gui/views/panels/panels.cpp")
+MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/bridges/export/", "sim/apps/cli/replay/command_replay.cpp", "gui/patterns/",
+                     "sim/view/patterns/", "gui/views/panels/panels.cpp")
 # These mean the same in every kind that declares them, so any code may ask whether a group has them.
 SHARED_SETTINGS = {"arrivals", "calling", "data", "deduplicate", "disk.fsync", "disk.sync", "effects", "error_rate",
                    "hold_worker", "deployment", "initial_balance", "keys", "like", "mix", "peer_reset_after",
@@ -129,30 +129,30 @@ class Layers(unittest.TestCase):
 
     def test_planted_violations_are_found(self):
         known = {path: (ROOT / path).read_text() for path in
-                 ("sim/patterns/services.cpp", "sim/kit/pattern.h", "sim/patterns/cqrs/relay.cpp")}
+                 ("sim/patterns/services/pattern.cpp", "sim/parts/kit/pattern.h", "sim/patterns/cqrs/relay.cpp")}
         for path, text in [
-            ("sim/kit/x.cpp", '#include "patterns/registry.h"'),
+            ("sim/parts/kit/x.cpp", '#include "patterns/registry.h"'),
             ("sim/patterns/cqrs/x.cpp", '#include "patterns/registry.h"'),
-            ("sim/services/data/x.cpp", '#include "services/calls/caller.h"'),
-            ("sim/services/x.cpp", ""),
-            ("sim/services/calls/x.cpp", '#include "analysis/moves/move.h"'),
-            ("sim/services/calls/moves.cpp", '#include "analysis/explain/explain.h"'),
+            ("sim/parts/data/x.cpp", '#include "parts/calls/caller.h"'),
+            ("sim/parts/x.cpp", ""),
+            ("sim/parts/calls/x.cpp", '#include "study/moves/move.h"'),
+            ("sim/study/moves/catalogue/calls_moves.cpp", '#include "study/explain/explain.h"'),
             ("sim/run/x.cpp", '#include "patterns/cqrs/relay.h"'),
             ("gui/models/x.cpp", '#include "patterns/key_space.h"'),
             ("sim/run/x.cpp", "#include <simgrid/s4u.hpp>"),
-            ("sim/commands/run/x.cpp", '#include "experiment/planning/plan.h"'),
+            ("sim/apps/cli/run/x.cpp", '#include "study/experiment/planning/plan.h"'),
             ("sim/teaching/lesson/catalog.cpp", '#include "teaching/lesson/format.h"'),
-            ("sim/commands/run/x.cpp", "#include <QString>"),
-            ("gui/x.cpp", '#include "commands/run/run_plan.h"'),
+            ("sim/apps/cli/run/x.cpp", "#include <QString>"),
+            ("gui/x.cpp", '#include "apps/cli/run/run_plan.h"'),
             ("gui/views/x.cpp", '#include "commands/export/commands.h"'),
-            ("sim/core/x.cpp", '#include "input/table.h"'),
-            ("sim/program/x.cpp", '#include "patterns/leader_election/raft.h"'),
+            ("sim/base/core/x.cpp", '#include "base/input/table.h"'),
+            ("sim/parts/program/x.cpp", '#include "parts/raft/raft.h"'),
             ("sim/run/x.cpp", 'if (node.kind == "kv-client")'),
             ("sim/patterns/cqrs/x.cpp", 'group.values->declared().find("shares") != nullptr'),
             ("sim/patterns/cqrs/x.cpp", 'carrier->values.has("shares")'),
             ("sim/patterns/cqrs/x.cpp", 'consumer.has("shares")'),
-            ("sim/services/server/x.cpp", 'values.has("shares")'),
-            ("sim/export/x.cpp", 'call.own->declared().find("shadow.copies") != nullptr'),
+            ("sim/parts/server/x.cpp", 'values.has("shares")'),
+            ("sim/bridges/export/x.cpp", 'call.own->declared().find("shadow.copies") != nullptr'),
             ("gui/x.cpp", 'kind.parameters->find("shares") == nullptr'),
             ("sim/run/x.h", "namespace orrery {\nstruct Pattern {"),
         ]:

@@ -64,7 +64,7 @@ def retake(build, names):
             is_animation = name.endswith(".gif")
             if arguments[0].startswith("#"):
                 subprocess.run([ROOT / "orrery", "site"], check=True)
-                subprocess.run(["node", "tests/site/picture.mjs", *arguments, Path(scratch, name)],
+                subprocess.run(["node", "tests/apps/site/picture.mjs", *arguments, Path(scratch, name)],
                                cwd=ROOT, check=True)
             elif name.endswith(".svg"):
                 call(build / "sim/cli/orrery", *arguments, "--svg", name)

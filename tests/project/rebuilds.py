@@ -18,7 +18,7 @@ foreach(library fmt::fmt tl::expected nlohmann_json::nlohmann_json)
   add_library(${library} INTERFACE IMPORTED)
 endforeach()
 add_compile_options(-Wall -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
-include(sim/toolchain/compiler_cache.cmake)
+include(.ci/toolchain/compiler_cache.cmake)
 include(targets.cmake)
 include_directories(SYSTEM $ENV{SYSTEM})
 orrery_profile(trial OPTIMISE -O0 HEADERS <system.h> precompiled.h)
@@ -89,7 +89,7 @@ class Rebuilds(unittest.TestCase):
 
     def clone(self, name):
         clone = self.folder / name
-        shutil.copytree(ROOT / "sim/toolchain", clone / "sim/toolchain")
+        shutil.copytree(ROOT / ".ci/toolchain", clone / ".ci/toolchain")
         for file in ("orrery", "targets.cmake", "CMakePresets.json"):
             shutil.copy2(ROOT / file, clone)
         for file, text in FILES.items():

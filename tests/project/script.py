@@ -19,7 +19,7 @@ class Script(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.home = Path(folder.name)
         shutil.copy(ROOT / "orrery", self.home)
-        for name in ("tests/commands.sh", "tests/requirements.txt", "sim/site/fetch.sh"):
+        for name in ("tests/commands.sh", "tests/requirements.txt", "sim/apps/site/fetch.sh"):
             (self.home / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.home / name)
         for tool in ("dpkg-query", "sleep", "apt-get", "apt-cache", "clang++-19"):
@@ -196,7 +196,7 @@ class Script(unittest.TestCase):
             (self.home / "tests" / folder / "CMakeLists.txt").touch()
         self.mock("cmake", 'echo "$@" >> calls')
         self.mock("ctest", 'echo "$@"')
-        for name, folder in [("core", "core"), ("sim/core/", "core"), ("leader-election", "patterns/leader_election"),
+        for name, folder in [("core", "core"), ("sim/base/core/", "core"), ("leader-election", "patterns/leader_election"),
                              ("tests/patterns/leader_election", "patterns/leader_election")]:
             with self.subTest(name):
                 self.assertIn(f"/build/release/tests/{folder} ", self.orrery("test", name).stdout)
@@ -236,7 +236,7 @@ class Script(unittest.TestCase):
 
     @suite.long
     def test_pgo_installs_only_a_program_with_the_same_results(self):
-        shutil.copytree(ROOT / "sim/package", self.home / "sim/package")
+        shutil.copytree(ROOT / ".ci/package", self.home / ".ci/package")
         (self.home / "scenarios/a").mkdir(parents=True)
         (self.home / "scenarios/a/b.yaml").touch()
         self.mock("cmake", 'echo "$@" >> calls\n'

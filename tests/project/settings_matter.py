@@ -4,7 +4,7 @@ The settings come from the schema. setting_witnesses.txt has a run for each: the
 variant or `-`, a group, the changed value, and overrides for both runs. The group is given that kind. A setting that
 must fit the rest of the system has a value that is `refused:` instead. `--search` adds the rows that it can find.
 All kinds share the section `deployment`, so its settings have one row each, with the kind `any`.
-Faults and the settings of the network are in tests/network/faults_matter.py.
+Faults and the settings of the network are in tests/engine/network/faults_matter.py.
 """
 import functools
 import json
@@ -28,7 +28,7 @@ NEVER_USED = {("controller", "bytes_per_key"): "scenarios/publish-subscribe/fail
 GENERAL = {"kind", "label", "count", "on", "beside", "per_host", "calls", "handles", "deployment", "left_out"}
 # The descriptions of other names for a setting, and of a product's settings that are not modelled.
 NO_SETTINGS = ("Alias of", "Not modelled")
-ANY_KIND, DEPLOYMENT_SCENARIO = "any", "tests/supervisor/data/every-setting.yaml"
+ANY_KIND, DEPLOYMENT_SCENARIO = "any", "tests/run/supervisor/data/every-setting.yaml"
 QUANTITY = re.compile(r"(\d+(?:\.\d+)?)(ns|us|ms|s|min|h|B|KiB|MiB|/s|%|)(?![\w.])|(\d+)(ms|s)(?=\.\.)")
 
 

@@ -11,14 +11,14 @@ SENTENCE_WORDS = 4
 
 
 def cpp_texts():
-    for folder in ("gui", "sim/screens", "sim/builder", "sim/editing", "sim/web"):
+    for folder in ("gui", "sim/screens", "sim/study/builder", "sim/scenario/editing", "sim/apps/web"):
         for path in sorted([*(ROOT / folder).rglob("*.cpp"), *(ROOT / folder).rglob("*.h")]):
             code = re.sub(r'"\s*\n\s*"', "", re.sub(r"^\s*//.*", "", path.read_text(), flags=re.M))
             yield from ((path.name, text) for text in re.findall(r'"((?:[^"\\\n]|\\.)*)"', code))
 
 
 def page_texts():
-    page = ROOT / "sim/web/page"
+    page = ROOT / "sim/apps/web/page"
     for path in sorted(page.glob("*.js")):
         code = re.sub(r"/\*.*?\*/|^\s*//[^\n]*", "", path.read_text(), flags=re.M | re.S)
         yield from ((path.name, "".join(text)) for text in re.findall(r'"((?:[^"\\\n]|\\.)*)"|`([^`]*)`', code))

@@ -4,7 +4,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "sim/site"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "sim/apps/site"))
 from site_folder import MANIFEST, entry, publish  # noqa: E402
 
 

@@ -11,14 +11,14 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
-#include "experiment/planning/experiment_file.h"
-#include "experiment/report/report_files.h"
+#include "base/text/json.h"
 #include "published/measurement.h"
+#include "study/experiment/planning/experiment_file.h"
+#include "study/experiment/report/report_files.h"
 #include "support/command.h"
 #include "support/golden_text.h"
 #include "support/suite.h"
 #include "support/temporary_folder.h"
-#include "text/json.h"
 
 namespace orrery::published {
 
@@ -78,7 +78,7 @@ nlohmann::ordered_json recorded_levels(const experiment::Experiment& planned) {
   return levels;
 }
 
-// See presentation/recorded_batches.h.
+// See view/recorded_batches.h.
 std::string recorded_batch(const std::string& name) {
   const auto planned = load_experiment(name).value();
   nlohmann::ordered_json table;

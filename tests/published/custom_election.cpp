@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "experiment/planning/plan.h"
 #include "published/measurement.h"
+#include "study/experiment/planning/plan.h"
 
 namespace orrery::published {
 

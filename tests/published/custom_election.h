@@ -6,8 +6,8 @@
 
 #include <tl/expected.hpp>
 
-#include "core/parameters.h"
-#include "experiment/experiment.h"
+#include "base/core/parameters.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::published {
 

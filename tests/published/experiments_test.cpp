@@ -3,8 +3,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "experiment/planning/experiment_file.h"
 #include "published/measurement.h"
+#include "study/experiment/planning/experiment_file.h"
 #include "support/command.h"
 #include "support/test_part.h"
 

@@ -8,9 +8,9 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include "experiment/planning/experiment_file.h"
 #include "published/custom_election.h"
 #include "published/measurement.h"
+#include "study/experiment/planning/experiment_file.h"
 #include "support/run_tests.h"
 
 using namespace orrery;

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "experiment/batch.h"
-#include "experiment/planning/experiment_file.h"
+#include "study/experiment/batch.h"
+#include "study/experiment/planning/experiment_file.h"
 #include "support/temporary_folder.h"
 
 namespace orrery::published {

@@ -6,7 +6,7 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/analysis/summary.h"
+#include "study/experiment/analysis/summary.h"
 
 namespace orrery::published {
 

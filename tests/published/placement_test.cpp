@@ -8,11 +8,11 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "patterns/sharding/balance_policy.h"
+#include "parts/data/hashing.h"
+#include "parts/services/form.h"
+#include "parts/sharding/balance_policy.h"
+#include "parts/sharding/keyspace.h"
 #include "patterns/sharding/bucket_functions.h"
-#include "patterns/sharding/keyspace.h"
-#include "services/data/hashing.h"
-#include "services/form.h"
 
 namespace orrery::sharding {
 

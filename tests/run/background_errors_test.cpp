@@ -2,8 +2,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/calls/spans.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/spans.h"
+#include "parts/protocol/service_events.h"
 #include "support/span_log.h"
 
 namespace orrery {

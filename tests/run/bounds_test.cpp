@@ -5,10 +5,10 @@
 
 #include <catch2/catch.hpp>
 
+#include "parts/metrics/open_requests.h"
 #include "patterns/registry.h"
 #include "run/hand_made_run.h"
 #include "run/metrics.h"
-#include "services/metrics/open_requests.h"
 
 using namespace orrery;
 using namespace orrery::literals;

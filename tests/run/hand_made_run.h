@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 
 namespace orrery::test {
 

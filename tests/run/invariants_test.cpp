@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/calls/policies.h"
+#include "parts/calls/policies.h"
 
 namespace orrery::test {
 

@@ -11,7 +11,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "engine/platform.h"
 
 using namespace orrery;

@@ -11,17 +11,17 @@
 #include <fmt/ranges.h>
 #include <catch2/catch.hpp>
 
-#include "kit/program_binding.h"
-#include "kit/window_state.h"
+#include "parts/kit/program_binding.h"
+#include "parts/kit/window_state.h"
+#include "parts/metrics/fault_delays.h"
+#include "parts/metrics/operation_metrics.h"
+#include "parts/metrics/staleness_metrics.h"
 #include "patterns/registry.h"
 #include "run/launch.h"
 #include "run/metrics.h"
 #include "run/run.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
-#include "services/metrics/fault_delays.h"
-#include "services/metrics/operation_metrics.h"
-#include "services/metrics/staleness_metrics.h"
 #include "support/locations.h"
 #include "support/suite.h"
 
@@ -243,8 +243,9 @@ std::vector<MetricFinding> check_cut_run(const Scenario& scenario, std::uint64_t
   const auto result = launch([&]() -> tl::expected<RunResult, std::string> {
     CutRun cut(scenario, seed);
     if (std::ranges::any_of(scenario.groups, [](const Group& group) { return is_program(*group.kind); }))
-      ORRERY_CHECK(bind_programs({{"echo", ORRERY_SOURCE_DIR "/tests/site/course/one/echo/solution.py"}}).has_value(),
-                   "the program of the group echo");
+      ORRERY_CHECK(
+          bind_programs({{"echo", ORRERY_SOURCE_DIR "/tests/apps/site/course/one/echo/solution.py"}}).has_value(),
+          "the program of the group echo");
     auto run = run_scenario(scenario,
                             {.seed = seed, .until = until, .sinks = {&cut}, .measures = false, .keeps_ledger = true});
     if (!run) return run;

@@ -4,10 +4,10 @@
 
 #include <catch2/catch.hpp>
 
+#include "base/text/percent.h"
 #include "patterns/registry.h"
 #include "run/hand_made_run.h"
 #include "run/outline.h"
-#include "text/percent.h"
 
 using namespace orrery;
 using namespace orrery::literals;

@@ -1,8 +1,8 @@
-#include "kit/phrase_text.h"
+#include "parts/kit/phrase_text.h"
 
 #include <catch2/catch.hpp>
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 using namespace orrery;
 

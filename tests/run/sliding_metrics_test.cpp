@@ -4,15 +4,15 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
+#include "parts/metrics/fault_delays.h"
+#include "parts/metrics/link_metrics.h"
+#include "parts/metrics/load_metrics.h"
 #include "patterns/registry.h"
 #include "run/launch.h"
 #include "run/metrics.h"
 #include "run/run.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
-#include "services/metrics/fault_delays.h"
-#include "services/metrics/link_metrics.h"
-#include "services/metrics/load_metrics.h"
 #include "support/locations.h"
 #include "support/suite.h"
 

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 
 using namespace orrery;
 

@@ -5,7 +5,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "scenario/load.h"
 #include "support/suite.h"
 

@@ -5,10 +5,10 @@
 
 #include <catch2/catch.hpp>
 
+#include "base/text/replace.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/load.h"
-#include "text/replace.h"
 
 namespace orrery {
 namespace {

@@ -2,11 +2,11 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
+#include "base/text/json.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "support/random_yaml.h"
-#include "text/json.h"
 
 namespace orrery {
 namespace {

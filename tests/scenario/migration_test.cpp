@@ -3,13 +3,13 @@
 
 #include <fmt/format.h>
 
+#include "base/text/words.h"
 #include "patterns/registry.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
 #include "scenario/load.h"
 #include "support/locations.h"
-#include "text/words.h"
 
 namespace orrery::migration {
 namespace {

@@ -1,5 +1,5 @@
 // A nemesis in a scenario file: what it may say, and what becomes of it.
-#include "faults/nemesis.h"
+#include "engine/faults/nemesis.h"
 
 #include <fmt/format.h>
 #include <catch2/catch.hpp>

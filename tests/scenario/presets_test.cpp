@@ -2,12 +2,12 @@
 
 #include <catch2/catch.hpp>
 
+#include "base/text/words.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/settings.h"
 #include "scenario/load.h"
-#include "text/words.h"
 
 namespace orrery::test {
 

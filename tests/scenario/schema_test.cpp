@@ -8,7 +8,7 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
-#include "faults/fault.h"
+#include "engine/faults/fault.h"
 #include "patterns/registry.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_tree.h"

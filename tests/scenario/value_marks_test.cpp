@@ -2,8 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "base/text/quoted.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/quoted.h"
 
 namespace orrery {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "scenario/document/text_file.h"
 
 namespace orrery {

@@ -2,12 +2,12 @@
 
 #include <catch2/catch.hpp>
 
-#include "editing/template_texts.h"
+#include "base/text/quoted.h"
+#include "scenario/editing/template_texts.h"
 #include "screens/editable_design.h"
 #include "screens/editable_scenario.h"
 #include "screens/small_challenge.h"
 #include "support/locations.h"
-#include "text/quoted.h"
 
 namespace orrery::screens {
 namespace {
@@ -60,7 +60,7 @@ TEST_CASE("the form of a service has the times of its handlers in place of one t
   CHECK(desk.shows("field/error_rate"));
   const std::string id = "field/handles." + path_key_text("SELECT a.b") + ".service_time";
   CHECK(desk.part(id).text == "Service time of SELECT a.b");
-  CHECK(desk.part(id).field.value_or(gui::SettingField()).value == "303ms");
+  CHECK(desk.part(id).field.value_or(editing::SettingField()).value == "303ms");
   desk.editor.enter(id, "2 s", false);
   REQUIRE(desk.has_changed());
   CHECK_THAT(desk.text(), Catch::Contains("SELECT a.b: { service_time: 2 s }"));
@@ -88,7 +88,7 @@ TEST_CASE("a form refuses a setting without an effect, and removes one that lose
 }
 
 TEST_CASE("a click on a group adds it to an empty stage, and otherwise lists its places") {
-  EditorDesk desk{std::string(gui::kEmptySystem)};
+  EditorDesk desk{std::string(editing::kEmptySystem)};
   desk.editor.act("tile/group/client");
   REQUIRE(desk.has_changed());
   desk.editor.act("tile/group/service");
@@ -148,7 +148,7 @@ TEST_CASE("a field keeps a refused value, and a renamed group keeps its form") {
   desk.editor.select({"web"});
   desk.editor.enter("field/count", "several", true);
   CHECK_FALSE(desk.has_changed());
-  CHECK(desk.part("field/count").field.value_or(gui::SettingField()).value == "several");
+  CHECK(desk.part("field/count").field.value_or(editing::SettingField()).value == "several");
   CHECK_THAT(desk.part("error/count").text, Catch::Contains("several"));
   desk.editor.enter("field/count", "2", false);
   REQUIRE(desk.has_changed());
@@ -238,7 +238,7 @@ TEST_CASE("the same editor offers a challenge only its parts and its open settin
 TEST_CASE("the parts and settings of a design follow the names that the student chose") {
   const challenge::Challenge task = challenge::read_challenge("sold-out").value();
   const std::string text =
-      challenge::file_text(ORRERY_SOURCE_DIR "/tests/challenge/working/sold-out.name-of-topic.yaml").value();
+      challenge::file_text(ORRERY_SOURCE_DIR "/tests/teaching/challenge/working/sold-out.name-of-topic.yaml").value();
   const std::shared_ptr<const Editable> document = editable_design(task, challenge::design_of(task, text));
   std::vector<Spot> spots;
   for (const Item& item : document->items()) {

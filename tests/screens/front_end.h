@@ -6,13 +6,13 @@
 
 #include <catch2/catch.hpp>
 
-#include "analysis/explain/explain.h"
-#include "analysis/fuzz/report.h"
-#include "analysis/weak_points/report_json.h"
-#include "analysis/weak_points/search.h"
+#include "base/text/json.h"
 #include "run/run.h"
 #include "screens/analysis.h"
-#include "text/json.h"
+#include "study/explain/explain.h"
+#include "study/fuzz/report.h"
+#include "study/weak_points/report_json.h"
+#include "study/weak_points/search.h"
 
 namespace orrery::screens {
 

@@ -4,7 +4,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "reference/shelves.h"
+#include "scenario/reference/shelves.h"
 
 namespace orrery::screens {
 namespace {

@@ -17,8 +17,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/node.h"
-#include "core/sink.h"
+#include "base/core/node.h"
+#include "base/core/sink.h"
 #include "support/fake_storage.h"
 
 namespace orrery::test {

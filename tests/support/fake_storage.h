@@ -7,7 +7,7 @@
 #include <map>
 #include <vector>
 
-#include "core/storage.h"
+#include "base/core/storage.h"
 
 namespace orrery::test {
 

@@ -18,8 +18,8 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "core/world_control.h"
+#include "base/core/value_text.h"
+#include "base/core/world_control.h"
 
 namespace orrery::test {
 

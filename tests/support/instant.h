@@ -1,7 +1,7 @@
 // Instants in a word.
 #pragma once
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery::test {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "core/call_log.h"
+#include "base/core/call_log.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // Calls as a client of a replicated store makes them.
 #pragma once
 
-#include "services/protocol/service_call.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery::test {
 

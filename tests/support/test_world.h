@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "core/node.h"
+#include "base/core/node.h"
 #include "engine/world_impl.h"
 #include "support/fake_platform.h"
 

@@ -11,8 +11,8 @@
 
 #include "run/launch.h"
 #include "run/run.h"
-#include "run_file/run_file.h"
-#include "run_file/writer.h"
+#include "run/run_file/run_file.h"
+#include "run/run_file/writer.h"
 #include "scenario/loader.h"
 #include "support/locations.h"
 #include "support/temporary_folder.h"

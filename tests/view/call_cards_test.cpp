@@ -4,11 +4,11 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "presentation/cards/activity.h"
-#include "presentation/cards/content_reader.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/scene/card_drawing.h"
 #include "support/traced_run.h"
+#include "view/cards/activity.h"
+#include "view/cards/content_reader.h"
+#include "view/cards/phrases.h"
+#include "view/scene/card_drawing.h"
 
 namespace orrery::scene::call_tests {
 namespace {

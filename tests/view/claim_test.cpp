@@ -4,15 +4,15 @@
 
 #include <catch2/catch.hpp>
 
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
-#include "presentation/claim/chapters.h"
-#include "presentation/claim/framing.h"
-#include "presentation/text_metrics.h"
+#include "run/run_file/replay.h"
 #include "run/summary_queries.h"
-#include "run_file/replay.h"
 #include "scenario/expectations/read_sentence.h"
 #include "support/traced_run.h"
+#include "view/claim/chapters.h"
+#include "view/claim/framing.h"
+#include "view/text_metrics.h"
 
 namespace orrery::scene {
 namespace {
@@ -129,7 +129,7 @@ system:
 show: { claim: )" +
                   figure + " }";
     const ClaimedRun run(load_scenario_text(source, {}).value());
-    MetricQuery query = gui::queryOf(run.scenario, claimed_figure(run.scenario));
+    MetricQuery query = view::queryOf(run.scenario, claimed_figure(run.scenario));
     query.window.begin = Instant::at(1_s);
     Metrics metrics(2, {query});
     Sink* const sinks[] = {&metrics};
@@ -247,7 +247,7 @@ TEST_CASE("claim: a wrong show.claim is an error") {
 
 TEST_CASE("claim: header and timeline are legible at every width") {
   const ClaimedRun run("strangler-fig/first-migration");
-  const gui::Marks marks(run.file);
+  const view::Marks marks(run.file);
   std::vector<Claim> claims(3, run.claim());
   claims[0].name = "With guards";
   claims[1].name = "Big bang";

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
-#include "editing/run_changes.h"
-#include "editing/runs_compared.h"
-#include "presentation/claim/framing.h"
-#include "presentation/scene_checks.h"
+#include "scenario/editing/run_changes.h"
 #include "support/traced_run.h"
+#include "view/claim/framing.h"
+#include "view/comparison/runs_compared.h"
+#include "view/scene_checks.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 namespace {
 
 using ShopSettings = std::vector<std::pair<std::string, std::string>>;
@@ -38,7 +38,9 @@ Scenario comparedShop(const ShopSettings& settings = {}, const std::string& more
   return *std::move(scenario);
 }
 
-ShopChanges shopChanges(const Scenario& before, const Scenario& after) { return changesInWords(before, 1, after, 1); }
+ShopChanges shopChanges(const Scenario& before, const Scenario& after) {
+  return editing::changesInWords(before, 1, after, 1);
+}
 
 struct ShopPair {
   ShopPair(const ShopSettings& first, const ShopSettings& second) {
@@ -62,7 +64,7 @@ struct ShopPair {
 TEST_CASE("comparison: changed settings, variants and seeds are put into words") {
   const Scenario plain = comparedShop();
   CHECK(shopChanges(plain, plain).empty());
-  CHECK(changesInWords(plain, 1, comparedShop({}, {}, "large"), 2) ==
+  CHECK(editing::changesInWords(plain, 1, comparedShop({}, {}, "large"), 2) ==
         ShopChanges{"Variant: Small → Large", "Seed: 1 → 2", "shop: workers 4 → 8"});
   CHECK(shopChanges(plain, comparedShop({{"system.users.calls.shop.timeout", "50ms"}, {"run_for", "3s"}})) ==
         ShopChanges{"Length of the run: 2 s → 3 s", "users calls shop: timeout 1 s → 50 ms"});
@@ -163,4 +165,4 @@ TEST_CASE("header: the first sentence keeps its size however long it is") {
 }
 
 }  // namespace
-}  // namespace orrery::gui
+}  // namespace orrery::view

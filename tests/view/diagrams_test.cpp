@@ -5,8 +5,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "presentation/picture.h"
 #include "support/traced_run.h"
+#include "view/picture.h"
 
 namespace orrery::picture {
 namespace {
@@ -260,7 +260,7 @@ TEST_CASE("a service that loses its disk starts its versions and its event log a
   CHECK_THAT(rows.at(6600).summary, Contains("write-model: key 1 is not written yet"));
   CHECK_THAT(rows.at(10'900).summary, Contains("write-model: key 1 is at v1"));
 
-  DrawnRun events("../tests/composition/verdicts/accounts-lost-disk");
+  DrawnRun events("../tests/run/composition/verdicts/accounts-lost-disk");
   CHECK_THAT(events.at(1900).summary, !Contains("store: 0 events"));
   CHECK_THAT(events.at(2100).summary, Contains("Event log in store: 0 events"));
 }

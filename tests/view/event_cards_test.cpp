@@ -4,9 +4,9 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "presentation/cards/content_reader.h"
 #include "support/command.h"
 #include "support/temporary_folder.h"
+#include "view/cards/content_reader.h"
 
 namespace orrery::scene {
 namespace {
@@ -95,7 +95,7 @@ TEST_CASE("event cards: a missed change is shown as missed from then on") {
 }
 
 TEST_CASE("event cards: a count in mid-run is that of a run that ends there", "[slow]") {
-  const std::string mailer = ORRERY_SOURCE_DIR "/tests/presentation/discarding-mailer.yaml";
+  const std::string mailer = ORRERY_SOURCE_DIR "/tests/view/discarding-mailer.yaml";
   EventRun whole(mailer, "", "6s");
   for (const std::int64_t time : {1730, 3000, 5000}) {
     const EventRun cut(mailer, "", fmt::format("{}ms", time));
@@ -112,7 +112,7 @@ TEST_CASE("event cards: a count in mid-run is that of a run that ends there", "[
 }
 
 TEST_CASE("event cards: no sentence names a setting that its group lacks") {
-  EventRun run(ORRERY_SOURCE_DIR "/tests/presentation/discarding-mailer.yaml", "", "3s");
+  EventRun run(ORRERY_SOURCE_DIR "/tests/view/discarding-mailer.yaml", "", "3s");
   std::string said;
   for (const Condition& condition : run.reader.at(run.end()).conditions) said += condition.text + "\n";
   CHECK_THAT(said, Catch::Contains("gateway is at its limit of retries") && Catch::Contains("mailer has discarded"));

@@ -7,12 +7,12 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "kit/captions.h"
-#include "presentation/cards/activity.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/claim/figures.h"
-#include "presentation/claim/framing.h"
+#include "parts/kit/captions.h"
 #include "support/traced_run.h"
+#include "view/cards/activity.h"
+#include "view/cards/phrases.h"
+#include "view/claim/figures.h"
+#include "view/claim/framing.h"
 
 namespace orrery::scene::explanation_tests {
 namespace {

@@ -1,4 +1,4 @@
-#include "presentation/requests/history.h"
+#include "view/requests/history.h"
 
 #include <algorithm>
 #include <numeric>
@@ -6,7 +6,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "kit/client_records.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery::requests {
 namespace {

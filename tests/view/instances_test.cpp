@@ -2,12 +2,12 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "presentation/claim/framing.h"
-#include "presentation/requests/request_viewer.h"
-#include "presentation/ribbon.h"
-#include "presentation/scene_checks.h"
 #include "scenario/load.h"
 #include "support/traced_run.h"
+#include "view/claim/framing.h"
+#include "view/requests/request_viewer.h"
+#include "view/ribbon.h"
+#include "view/scene_checks.h"
 
 namespace orrery::scene::instance_tests {
 namespace {
@@ -69,9 +69,9 @@ TEST_CASE("instances: one that is scaled away has not crashed") {
       "scale_down: { stabilization: 2s } } }");
   CHECK_THAT(run.shown(11), Contains("1 of 1 ready") && Contains("no instance") && !Contains("is down"));
   CHECK_THAT(run.story(), Contains("web is scaled down from 2 to 1 instance"));
-  const gui::Outages outages(run.file);
+  const view::Outages outages(run.file);
   for (const NodeId node : {NodeId{1}, NodeId{2}})
-    CHECK(std::ranges::count(outages.of(node), gui::Outage::Kind::down, &gui::Outage::kind) == 0);
+    CHECK(std::ranges::count(outages.of(node), view::Outage::Kind::down, &view::Outage::kind) == 0);
 }
 
 TEST_CASE("instances: a crash loop shows its reason and the time to the restart") {

@@ -10,14 +10,14 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "presentation/cards/activity.h"
-#include "presentation/patterns/ambassador/proxy_requests.h"
-#include "presentation/scene_checks.h"
+#include "parts/calls/call_events.h"
+#include "parts/protocol/service_call.h"
 #include "scenario/load.h"
-#include "services/calls/call_events.h"
-#include "services/protocol/service_call.h"
 #include "support/suite.h"
 #include "support/traced_run.h"
+#include "view/cards/activity.h"
+#include "view/patterns/ambassador/proxy_requests.h"
+#include "view/scene_checks.h"
 
 namespace orrery::scene::outcome_tests {
 namespace {
@@ -321,9 +321,9 @@ TEST_CASE("lines: a chain ends at a call that its parent does not need") {
 // What a reader of a growing file keeps between its refreshes.
 struct GrowingReader {
   run_file::RunFile file;
-  gui::Marks marks{file};
+  view::Marks marks{file};
   ActivityReader activity{file, marks, nullptr};
-  gui::ProxyRequests requests{file};
+  view::ProxyRequests requests{file};
 
   std::string read() {
     file.refresh();
@@ -331,7 +331,7 @@ struct GrowingReader {
     while (requests.readOn(7)) {
     }
     std::string text;
-    for (const gui::ProxyRequest& request : requests.all())
+    for (const view::ProxyRequest& request : requests.all())
       text += fmt::format("{} {}, ", request.attempts.size(), request.outcome.text());
     if (file.reached() < at_ms(1000)) return text;
     run_file::FrameReader frames(file);
@@ -391,19 +391,19 @@ system:
   api: { kind: service, count: 2, workers: 100, service_time: exponential mean=40ms }
 faults: [{ at: 1s, kill: api-1, for: 200ms }]
 )");
-  gui::ProxyRequests model(run.file);
+  view::ProxyRequests model(run.file);
   while (model.readOn(3)) {
   }
   std::size_t retried = 0;
-  for (const gui::ProxyRequest& request : model.all()) {
-    if (request.outcome.end == gui::AttemptEnd::open) continue;
+  for (const view::ProxyRequest& request : model.all()) {
+    if (request.outcome.end == view::AttemptEnd::open) continue;
     const Record end = run.file.event(request.outcome.event).value_or(run_file::Event{}).record;
     CHECK(std::ssize(request.attempts) == end.b);
     CHECK(request.from + Duration::nanoseconds(end.c) == end.time);
-    for (const gui::ProxyAttempt& attempt : request.attempts) {
+    for (const view::ProxyAttempt& attempt : request.attempts) {
       CHECK(attempt.number == &attempt - request.attempts.data() + 1);
       CHECK(run.file.event(attempt.event).value_or(run_file::Event{}).record.peer == attempt.host);
-      CHECK((attempt.outcome.end == gui::AttemptEnd::timedOut) ==
+      CHECK((attempt.outcome.end == view::AttemptEnd::timedOut) ==
             (attempt.outcome.time - attempt.from == Duration::milliseconds(40)));
     }
     retried += request.attempts.size() > 1 ? 1 : 0;

@@ -1,4 +1,4 @@
-#include "presentation/opening_time.h"
+#include "view/opening_time.h"
 
 #include <catch2/catch.hpp>
 

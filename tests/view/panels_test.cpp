@@ -4,11 +4,11 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "presentation/patterns/sharding/key_space.h"
-#include "presentation/picture.h"
 #include "support/command.h"
 #include "support/golden.h"
 #include "support/temporary_folder.h"
+#include "view/patterns/sharding/key_space.h"
+#include "view/picture.h"
 
 namespace orrery::picture {
 namespace {
@@ -174,12 +174,12 @@ TEST_CASE("the breaker panel ends an open period when the endpoint is removed") 
 }
 
 TEST_CASE("the shards panel shows a move that the directory knows only from its disk") {
-  PanelRun run("sharding", ORRERY_SOURCE_DIR "/tests/search/commit-survives-crash.yaml", {"--seed", "244"});
-  const gui::KeySpace space(run.file);
+  PanelRun run("sharding", ORRERY_SOURCE_DIR "/tests/study/fuzz/commit-survives-crash.yaml", {"--seed", "244"});
+  const view::KeySpace space(run.file);
   const auto recovered = run.file.events_of(RecordKind::event, name_id("range_recovered"), RecordId{1}, 1000);
   std::int64_t unplaced = 0;
   for (const run_file::Event& event : recovered) {
-    const std::vector<gui::KeyStay>& stays = space.stripOf(event.record.a).owned;
+    const std::vector<view::KeyStay>& stays = space.stripOf(event.record.a).owned;
     const auto stay = std::ranges::find_if(stays, [&](const auto& one) { return one.holdsAt(event.record.id); });
     REQUIRE(stay != stays.end());
     CHECK(stay->shard == event.record.peer);
@@ -200,7 +200,7 @@ TEST_CASE("the migration panel counts the first requests of a canary instead of 
 }
 
 TEST_CASE("the event store panel has the lag of each reader on the time axis") {
-  PanelRun run("events", ORRERY_SOURCE_DIR "/tests/presentation/several-stores.yaml");
+  PanelRun run("events", ORRERY_SOURCE_DIR "/tests/view/several-stores.yaml");
   CHECK(subjects_of(run.lanes(), "projection") == std::vector<std::string>{"auditor"});
   CHECK_THAT(run.source->captions(Instant::at(2_s)).at(2), StartsWith("auditor "));
 }
@@ -247,7 +247,7 @@ TEST_CASE("a consumer group's backlog and partitions are those of its own topic"
 }
 
 TEST_CASE("the way of a message that went wrong says why, with each of the three brokers (long)") {
-  test::check_golden(ORRERY_SOURCE_DIR "/tests/presentation/golden/message_ways.txt", [](const std::string& line) {
+  test::check_golden(ORRERY_SOURCE_DIR "/tests/view/golden/message_ways.txt", [](const std::string& line) {
     INFO(line);
     const std::size_t space = line.find(' ');
     PanelRun run("topics", "publish-subscribe/" + line.substr(0, space), {"--variant", line.substr(space + 1)});
@@ -307,7 +307,7 @@ TEST_CASE("the shards panel can sort the key space by shard") {
 }
 
 TEST_CASE("each of several stores is shown") {
-  PanelRun run("sharding", ORRERY_SOURCE_DIR "/tests/presentation/several-stores.yaml");
+  PanelRun run("sharding", ORRERY_SOURCE_DIR "/tests/view/several-stores.yaml");
   CHECK_THAT(run.summary(2_s), Contains("east-2 has 50% of the data") && Contains("west-3 has 33% of the data"));
   CHECK_THAT(texts_of(run.lanes()), Contains("east\n") && Contains("west\n"));
   run.open("events");

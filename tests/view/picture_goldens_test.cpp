@@ -8,12 +8,12 @@
 #include <fmt/ranges.h>
 #include <catch2/catch.hpp>
 
+#include "parts/protocol/digest.h"
 #include "patterns/registry.h"
-#include "presentation/picture.h"
-#include "services/protocol/digest.h"
 #include "support/command.h"
 #include "support/golden_blocks.h"
 #include "support/traced_run.h"
+#include "view/picture.h"
 
 namespace orrery::picture {
 namespace {
@@ -127,7 +127,7 @@ std::set<std::string> check_pictures(const PinnedRun& run) {
     pin("panel " + offered.id, offered.title,
         [&](const run_file::Frame& frame, Instant time) { return panel_text(*offered.source, frame, time); });
   }
-  golden.check(fmt::format("{}/tests/presentation/golden/pictures/{}.txt", ORRERY_SOURCE_DIR,
+  golden.check(fmt::format("{}/tests/view/golden/pictures/{}.txt", ORRERY_SOURCE_DIR,
                            run.scenario.substr(run.scenario.rfind('/') + 1)));
   return names;
 }

@@ -1,4 +1,4 @@
-#include "presentation/recorded_batches.h"
+#include "view/recorded_batches.h"
 
 #include <catch2/catch.hpp>
 

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "presentation/cards/content_reader.h"
-#include "presentation/patterns/leader_election/raft_model.h"
-#include "presentation/record_feed.h"
 #include "support/traced_run.h"
+#include "view/cards/content_reader.h"
+#include "view/patterns/leader_election/raft_model.h"
+#include "view/record_feed.h"
 
 namespace orrery::scene {
 namespace {

@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "core/critical_path.h"
-#include "core/value_text.h"
-#include "presentation/requests/history_chart.h"
-#include "presentation/requests/request_viewer.h"
-#include "presentation/text_metrics.h"
+#include "base/core/critical_path.h"
+#include "base/core/value_text.h"
 #include "support/traced_run.h"
+#include "view/requests/history_chart.h"
+#include "view/requests/request_viewer.h"
+#include "view/text_metrics.h"
 
 namespace orrery::requests {
 namespace {
@@ -181,7 +181,7 @@ TEST_CASE("the chart of a request shows what its policies and faults did") {
   api: {{ kind: service, count: 2, service_time: 100ms, effects: true }}
 faults: [{}])",
                                               policies, faults)));
-    run.viewer.open(gui::requestNear(run.file, RecordId{1}, std::nullopt));
+    run.viewer.open(view::requestNear(run.file, RecordId{1}, std::nullopt));
     return run.text();
   };
   CHECK_THAT(first_request("timeout: 40ms, retry: { max_attempts: 2 }"),
@@ -233,12 +233,13 @@ faults: [{ at: 500ms, crash: kafka, for: 1s }])";
 
 TEST_CASE("a request without a quorum has a row for each replica, and its client gets an error") {
   ChartedRun run(charted_system(kQuorumStore));
-  run.viewer.open(gui::requestNear(run.file, run.file.last_until(Instant::at(1500_ms)), run.file.find_node("store-3")));
+  run.viewer.open(
+      view::requestNear(run.file, run.file.last_until(Instant::at(1500_ms)), run.file.find_node("store-3")));
   CHECK_THAT(run.text(), Contains("store-3 → store-1: timed out, 200 ms (store-1 is down)") &&
                              Contains("store-3 → store-2: timed out") && Contains("store-3 → store-3: ") &&
                              Contains("no quorum: 1 of 3 replicas answered"));
   CHECK(run.viewer.chart().mark_text == "the client gets an error");
-  run.viewer.open(gui::requestNear(run.file, run.file.last_until(Instant::at(1500_ms)), std::nullopt));
+  run.viewer.open(view::requestNear(run.file, run.file.last_until(Instant::at(1500_ms)), std::nullopt));
   while (run.text().find("user → store: timed out") == std::string::npos &&
          run.text().find("user → store: connection failed") == std::string::npos && run.viewer.can_step(-1))
     run.viewer.step(-1);
@@ -247,7 +248,7 @@ TEST_CASE("a request without a quorum has a row for each replica, and its client
 
 TEST_CASE("the chart of an order shows its wait in the queue, and the calls of its consumer") {
   ChartedRun run(charted_system(kOrderPipeline));
-  run.viewer.open(gui::requestNear(run.file, run.file.last_until(Instant::at(900_ms)), std::nullopt));
+  run.viewer.open(view::requestNear(run.file, run.file.last_until(Instant::at(900_ms)), std::nullopt));
   CHECK_THAT(run.text(),
              Contains("worker: the event waits in queue") && Contains("other events") && Contains("worker → db: "));
   // The consumer's own operations have charts too.
@@ -260,7 +261,7 @@ TEST_CASE("the chart of an order shows its wait in the queue, and the calls of i
 
 TEST_CASE("the chart of a message names the dead broker for which it has waited") {
   ChartedRun run(charted_system(kKafkaTopic));
-  run.viewer.open(gui::requestNear(run.file, run.file.last_until(Instant::at(700_ms)), std::nullopt));
+  run.viewer.open(view::requestNear(run.file, run.file.last_until(Instant::at(700_ms)), std::nullopt));
   CHECK_THAT(run.text(), Contains("shop → kafka: ") && Contains("(kafka is down)"));
 }
 
@@ -270,7 +271,7 @@ TEST_CASE("the path of a request follows a loop of events once, and its chart sh
   api: { kind: service, service_time: 1ms, publishes_to: queue }
   queue: { kind: broker, initial_delay: 0ms }
   worker: { kind: consumer, subscribes_to: queue, start_from: earliest, calls: { api: { timeout: 1s } } })"));
-  run.viewer.open(gui::requestNear(run.file, RecordId{1}, std::nullopt));
+  run.viewer.open(view::requestNear(run.file, RecordId{1}, std::nullopt));
   CHECK(run.viewer.trace().hops.size() == 9);
   CHECK(std::ranges::max(run.viewer.chart().rows, {}, [](const Row& row) { return row.bars.size(); }).bars.size() > 50);
 }

@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "presentation/scene/scene.h"
-#include "presentation/text_metrics.h"
+#include "view/scene/scene.h"
+#include "view/text_metrics.h"
 
 namespace orrery::test {
 
@@ -44,7 +44,7 @@ inline Findings labels_on_other_lines(const picture::Diagram& diagram) {
     std::set<std::pair<NodeId, NodeId>> links;
     for (const picture::Shape& line : diagram.shapes)
       for (std::size_t i = 1; line.subject.type == "link" && i < line.points.size(); ++i) {
-        const gui::Vec2 from{line.points[i - 1].x, line.points[i - 1].y}, to{line.points[i].x, line.points[i].y};
+        const view::Vec2 from{line.points[i - 1].x, line.points[i - 1].y}, to{line.points[i].x, line.points[i].y};
         for (int steps = 1 + static_cast<int>(norm(to - from) / 6), step = 0; step < steps; ++step)
           if (cell_area(pill).contains(from + (to - from) * (1.0 * step / steps)))
             links.insert(std::minmax({line.subject.node, line.subject.peer}));

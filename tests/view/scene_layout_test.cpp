@@ -2,11 +2,11 @@
 
 #include <catch2/catch.hpp>
 
-#include "presentation/scene/layout.h"
-#include "presentation/scene/sheet.h"
-#include "presentation/scene_checks.h"
 #include "scenario/load.h"
 #include "support/traced_run.h"
+#include "view/scene/layout.h"
+#include "view/scene/sheet.h"
+#include "view/scene_checks.h"
 
 namespace orrery::scene {
 namespace {
@@ -235,7 +235,7 @@ TEST_CASE("a line goes around the card between its ends, and is the same in both
 
 TEST_CASE("a partition is a wall between its sides while it lasts, and groups fold on request") {
   DrawnRun run("leader-election/minority-partition");
-  const gui::FaultSpan fault = run.drawn.reader().marks().faults().at(0);
+  const view::FaultSpan fault = run.drawn.reader().marks().faults().at(0);
   const std::int64_t began = fault.from.nanoseconds() / 1'000'000;
   CHECK_FALSE(shows_text(run.at(began - 1), "Minority: 2 of 5"));
   CHECK(shows_text(run.at(began + 1), "Minority: 2 of 5"));

@@ -7,12 +7,12 @@
 
 #include <catch2/catch.hpp>
 
-#include "presentation/claim/framing.h"
-#include "presentation/scene_checks.h"
 #include "scenario/library.h"
 #include "support/suite.h"
 #include "support/test_part.h"
 #include "support/traced_run.h"
+#include "view/claim/framing.h"
+#include "view/scene_checks.h"
 
 namespace orrery::scene {
 namespace {
@@ -38,7 +38,7 @@ std::vector<Instant> instants_to_check(const ContentReader& reader, std::mt19937
   while (instants.size() < 5)
     instants.push_back(
         Instant::at(Duration::nanoseconds(end.nanoseconds() / 1000 * static_cast<std::int64_t>(random() % 1000))));
-  for (const gui::FaultSpan& fault : reader.marks().faults())
+  for (const view::FaultSpan& fault : reader.marks().faults())
     if (instants.size() < 8) instants.push_back(std::min(end, fault.from + Duration::milliseconds(20)));
   return instants;
 }

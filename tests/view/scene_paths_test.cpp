@@ -3,12 +3,12 @@
 
 #include <catch2/catch.hpp>
 
-#include "presentation/claim/framing.h"
-#include "presentation/scene/card_drawing.h"
-#include "presentation/scene/enclosure.h"
-#include "presentation/scene_checks.h"
 #include "scenario/load.h"
 #include "support/traced_run.h"
+#include "view/claim/framing.h"
+#include "view/scene/card_drawing.h"
+#include "view/scene/enclosure.h"
+#include "view/scene_checks.h"
 
 namespace orrery::scene::path_tests {
 namespace {

@@ -1,9 +1,9 @@
 #include <catch2/catch.hpp>
 
-#include "presentation/stage_sides.h"
 #include "support/traced_run.h"
+#include "view/stage_sides.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 namespace {
 
 TEST_CASE("a line puts every node on a side, however short it is, and hidden nodes join their neighbours") {
@@ -35,4 +35,4 @@ TEST_CASE("show.picture names a picture that the scenario has") {
 }
 
 }  // namespace
-}  // namespace orrery::gui
+}  // namespace orrery::view

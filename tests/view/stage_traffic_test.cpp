@@ -2,10 +2,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "presentation/request_trace.h"
 #include "support/traced_run.h"
+#include "view/request_trace.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 namespace {
 
 class TrafficRun {
@@ -84,4 +84,4 @@ TEST_CASE("a command is followed to a read model that reads the store directly, 
 }
 
 }  // namespace
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "presentation/scene/card_drawing.h"
-#include "presentation/scene_checks.h"
 #include "scenario/load.h"
 #include "support/traced_run.h"
+#include "view/scene/card_drawing.h"
+#include "view/scene_checks.h"
 
 namespace orrery::scene::trouble_tests {
 namespace {

@@ -2,10 +2,10 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "presentation/claim/framing.h"
-#include "presentation/scene_checks.h"
 #include "scenario/load.h"
 #include "support/traced_run.h"
+#include "view/claim/framing.h"
+#include "view/scene_checks.h"
 
 namespace orrery::scene::zone_tests {
 namespace {

@@ -25,7 +25,7 @@ void EditorDriver::perform(const std::function<void(screens::Editor&)>& act) {
   if (document == nullptr) return;
   if (document.get() != editor_.document()) editor_.show(std::move(document));
   const LinkLayer* shown = layer();
-  editor_.set_stage(shown != nullptr ? shown->scene().cards() : CardAreas(),
+  editor_.set_stage(shown != nullptr ? shown->scene().cards() : builder::CardAreas(),
                     shown != nullptr ? shown->scene().now() : Instant::start());
   act(editor_);
   redraw_.start();
@@ -60,7 +60,7 @@ void EditorDriver::listenTo(ScreenView& view) {
 QWidget* EditorDriver::refusedControl(const ScreenView& view) {
   const std::optional<screens::View> shown = editor_.form();
   if (!shown) return nullptr;
-  for (const SettingField& field : editor_.document()->form(*editor_.open_item()).fields) {
+  for (const editing::SettingField& field : editor_.document()->form(*editor_.open_item()).fields) {
     const screens::Part* part = screens::find_part(*shown, std::string(screens::SettingsForm::kFieldId) + field.path);
     if (part != nullptr && part->field && part->field->value != field.value)
       return view.findChild<QWidget*>(qt(field.path));

@@ -77,7 +77,7 @@ void LinkLayer::dropAt(QPointF position) {
   const Hit hit = hitAt(position);
   const screens::Aim aim{{hit.group, hit.other}, hit.isOneNode ? scene_.nameOf(hit.node) : ""};
   const auto [x, y] = scene_.placeAt(position);
-  driver_->perform([&aim, at = Vec2{x, y}](screens::Editor& editor) { editor.drop(aim, at); });
+  driver_->perform([&aim, at = view::Vec2{x, y}](screens::Editor& editor) { editor.drop(aim, at); });
 }
 
 bool LinkLayer::onPress(QPointF position) {

@@ -23,7 +23,7 @@ constexpr int kStepsPerDoubling = 4;
 LoadSlider::LoadSlider(RunRoom& room, EditorDesk& desk, Memory& memory)
     : desk_(desk), memory_(memory), slider_(new QSlider(Qt::Horizontal, this)), level_(new QLabel(this)) {
   const std::optional<Scenario>& scenario = room.scenario();
-  const LoadLevel load = scenario ? loadLevelOf(*scenario) : LoadLevel();
+  const editing::LoadLevel load = scenario ? editing::loadLevelOf(*scenario) : editing::LoadLevel();
   room.settings().addLoad(this);
   setVisible(load.amount > 0);
   if (load.amount <= 0) return;
@@ -65,11 +65,11 @@ EditedText LoadSlider::textAt(int position) {
   if (draft.text() != memory_.written) found = draft.check().scenario;
   if (!found) return failure;
   const double wanted = memory_.usual * std::exp2(1.0 * position / kStepsPerDoubling);
-  EditedText text = withLoadScaled(*found, wanted / loadLevelOf(*found).amount);
+  EditedText text = editing::withLoadScaled(*found, wanted / editing::loadLevelOf(*found).amount);
   if (!text) return text;
   const auto scaled = load_scenario_text(scenario_text_as(*text, draft.subject().toStdString()), {found->variant, {}});
   if (!scaled) return tl::unexpected(scaled.error().front().text);
-  level_->setText(qt(loadLevelOf(*scaled).text));
+  level_->setText(qt(editing::loadLevelOf(*scaled).text));
   return text;
 }
 

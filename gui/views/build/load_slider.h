@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-#include "editing/load_level.h"
+#include "scenario/editing/load_level.h"
 
 class QLabel;
 class QSlider;

@@ -41,8 +41,8 @@ CardPlaces DrawnScene::centres() const {
 }
 
 // In a run, cards grow and shrink, so the centre of what is drawn is not exactly their place.
-CardAreas DrawnScene::cards() const {
-  CardAreas all;
+builder::CardAreas DrawnScene::cards() const {
+  builder::CardAreas all;
   std::map<std::string, QRectF> drawn = areas();
   for (const auto& [group, centre] : centres()) {
     const auto [left, top] = placeAt(drawn[group].topLeft());

@@ -5,9 +5,9 @@
 #include <map>
 #include <set>
 
-#include "builder/kept_cards.h"
 #include "scenario/scenario.h"
 #include "screens/editable.h"
+#include "study/builder/kept_cards.h"
 #include "views/common/shape_painter.h"
 
 namespace orrery::gui {
@@ -34,7 +34,7 @@ struct DrawnScene {
   std::function<CardPlaces()> places = {};
 
   CardPlaces centres() const;
-  CardAreas cards() const;
+  builder::CardAreas cards() const;
   screens::Spot spotOf(const picture::Subject& subject) const;
   bool joinsGroups(const picture::Shape& shape) const;
   // Of each group's cards.

@@ -1,10 +1,10 @@
 #include "views/build/sketch_page.h"
 
-#include "builder/system_sketch.h"
 #include "models/qt_text.h"
-#include "presentation/claim/framing.h"
-#include "presentation/patterns/emblems.h"
 #include "scenario/document/yaml_nodes.h"
+#include "study/builder/system_sketch.h"
+#include "view/claim/framing.h"
+#include "view/patterns/emblems.h"
 #include "views/common/empty_state.h"
 #include "views/common/look.h"
 #include "views/common/top_bar.h"
@@ -53,14 +53,14 @@ void SketchPage::leaveRoom(int pixels) {
 
 void SketchPage::refresh() {
   if (!desk_.isActive() || isHidden()) return;
-  const SystemBuilder& system = desk_.system();
+  const builder::SystemBuilder& system = desk_.system();
   const QSizeF size = QSizeF(stageArea().size()) / Look::instance().scale();
   const QString title = qt(text_at(system.root(), "title")).simplified();
   bar_->setTitle(title.isEmpty() ? tr("Draft scenario") : title);
   groups_ = system.groups();
-  isBlank_ = isBlank(system);
-  header_ = scene::draw_header(adviceFor(system), {}, {}, std::max(600.0, size.width()));
-  sketch_ = sketchOf(system, {size.width(), size.height()});
+  isBlank_ = builder::isBlank(system);
+  header_ = scene::draw_header(builder::adviceFor(system), {}, {}, std::max(600.0, size.width()));
+  sketch_ = builder::sketchOf(system, {size.width(), size.height()});
   update();
 }
 

@@ -2,7 +2,6 @@
 
 #include <QMenu>
 
-#include "experiment/planning/measures.h"
 #include "models/qt_text.h"
 #include "models/timeline_edits.h"
 #include "models/variations.h"
@@ -11,6 +10,7 @@
 #include "scenario/document/yaml_writer.h"
 #include "screens/editable_scenario.h"
 #include "screens/words.h"
+#include "study/experiment/planning/measures.h"
 #include "views/build/edit_column.h"
 #include "views/build/sketch_page.h"
 #include "views/build/timeline_layer.h"
@@ -125,7 +125,8 @@ Editor::Tools StageBuilder::makeTools() {
       screens::button("figure", "Chart figure…", "Choose the figure that the timeline draws", later([this] {
                         popUp([this](QMenu& menu) { fillFigures(menu); }, qt(screens::word("cannotRun")));
                       }))};
-  tools.of_field = [this, later](const PartForm& form, const SettingField& field) -> std::optional<screens::Part> {
+  tools.of_field = [this, later](const builder::PartForm& form,
+                                 const editing::SettingField& field) -> std::optional<screens::Part> {
     if (!canVary(form, field)) return std::nullopt;
     screens::Part vary =
         screens::button("vary/" + field.path, "Vary…", "Compare several values over many seeds",
@@ -139,7 +140,7 @@ Editor::Tools StageBuilder::makeTools() {
 
 std::shared_ptr<const screens::Editable> StageBuilder::document() {
   if (!desk_.isActive()) return nullptr;
-  const SystemBuilder& system = desk_.system();
+  const builder::SystemBuilder& system = desk_.system();
   if (document_ == nullptr || document_->text() != system.text() || variant_ != system.variant())
     document_ = screens::editable_scenario(system);
   variant_ = system.variant();
@@ -187,13 +188,13 @@ void StageBuilder::workOn(RunRoom& room) {
   });
   timeline_ = new TimelineLayer(room, desk_);
   connect(timeline_, &TimelineLayer::edited, this, &StageBuilder::take);
-  connect(timeline_, &TimelineLayer::removalWanted, this, [this](const ScenarioPart& part) {
+  connect(timeline_, &TimelineLayer::removalWanted, this, [this](const builder::ScenarioPart& part) {
     driver_.perform([&](Editor& editor) {
       if (const screens::Item* item = findItem(editor, screens::item_id_of(part))) editor.remove(*item);
     });
   });
   connect(timeline_, &TimelineLayer::cardWanted, this,
-          [this](const ScenarioPart& part) { openItem(screens::item_id_of(part), false); });
+          [this](const builder::ScenarioPart& part) { openItem(screens::item_id_of(part), false); });
   auto* load = new LoadSlider(room, desk_, loads_[{desk_.document(), room.order().variant}]);
   connect(load, &LoadSlider::edited, this, &StageBuilder::take);
   room.settings().addAllSettings(allSettings_);
@@ -226,7 +227,7 @@ const screens::Item* StageBuilder::selection() {
   const std::optional<NodeId> node = room() != nullptr ? room_->session().selectedNode() : std::nullopt;
   if (editor.open_item() != nullptr || !node) return editor.open_item();
   const std::string& group = room_->session().file().info().nodes[index(*node)].group;
-  return findItem(editor, screens::item_id_of({ScenarioPart::Type::group, group}));
+  return findItem(editor, screens::item_id_of({builder::ScenarioPart::Type::group, group}));
 }
 
 void StageBuilder::addExpectation() {
@@ -234,7 +235,7 @@ void StageBuilder::addExpectation() {
   const EditedText edited = timeline_->withUsualExpectation();
   const std::string position = std::to_string(items_at(desk_.system().root(), "expect").size());
   take(edited, tr("add an expectation"));
-  if (edited) openItem(screens::item_id_of({ScenarioPart::Type::expectation, position}), true);
+  if (edited) openItem(screens::item_id_of({builder::ScenarioPart::Type::expectation, position}), true);
 }
 
 // It closes with the document, which its entries need.

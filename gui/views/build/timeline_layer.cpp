@@ -3,9 +3,9 @@
 #include <QContextMenuEvent>
 #include <QMouseEvent>
 
-#include "core/value_text.h"
-#include "kit/captions.h"
+#include "base/core/value_text.h"
 #include "models/qt_text.h"
+#include "parts/kit/captions.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/timeline.h"
@@ -19,7 +19,7 @@ namespace {
 
 constexpr double kGripReach = 6, kCrossRadius = 7;
 
-bool isFault(const TimelineLayer::Item& item) { return item.part.type == ScenarioPart::Type::fault; }
+bool isFault(const TimelineLayer::Item& item) { return item.part.type == builder::ScenarioPart::Type::fault; }
 
 // The button that deletes the item under the pointer.
 QPointF crossOf(const TimelineLayer::Item& item) {
@@ -59,7 +59,7 @@ TimelineLayer::TimelineLayer(RunRoom& room, EditorDesk& desk) : QWidget(&room.ti
 }
 
 double TimelineLayer::xOf(Instant time) const {
-  const TimelineAxis axis = room_.timeline().axis();
+  const view::TimelineAxis axis = room_.timeline().axis();
   return Timeline::kInset + std::clamp(axis.xOf(time), 0.0, axis.width());
 }
 
@@ -77,13 +77,13 @@ std::vector<TimelineLayer::Item> TimelineLayer::items() const {
   std::vector<Item> items;
   const std::optional<Scenario>& scenario = room_.scenario();
   if (!scenario || room_.isPresenting() || !desk_.isActive()) return items;
-  const std::vector<FaultSpan>& faults = room_.stage().marks().faults();
+  const std::vector<view::FaultSpan>& faults = room_.stage().marks().faults();
   for (const picture::Shape& shape : room_.timeline().draw().shapes) {
-    const auto fault = std::ranges::find(faults, shape.event, &FaultSpan::began);
+    const auto fault = std::ranges::find(faults, shape.event, &view::FaultSpan::began);
     if (fault == faults.end() || shape.form != picture::Form::cell) continue;
     const std::string id(room_.session().file().name(fault->id));
     if (std::ranges::count(scenario->faults, id, &Fault::id) == 0) continue;
-    items.push_back({{ScenarioPart::Type::fault, id},
+    items.push_back({{builder::ScenarioPart::Type::fault, id},
                      {fault->from, fault->to.value_or(room_.session().end()) - fault->from},
                      boundsOf(shape, room_.timeline().mapping())});
   }
@@ -100,7 +100,7 @@ void TimelineLayer::addExpectations(std::vector<Item>& items, const Scenario& sc
                                     const scene::PlotScale& plot) const {
   const scene::Claim& claim = *room_.claims().at(0);
   for (const Expectation& one : scenario.expectations) {
-    const auto bound = gui::boundOf(room_.session().file(), scenario, one);
+    const auto bound = view::boundOf(room_.session().file(), scenario, one);
     const auto position = positionOf(desk_.system().root(), one);
     const auto finding = std::ranges::find(findings_, one.line, &ExpectationFinding::line);
     if (!bound || !bound->bound || !position || finding == findings_.end() || !isAbout(claim, scenario, one)) continue;
@@ -111,9 +111,9 @@ void TimelineLayer::addExpectations(std::vector<Item>& items, const Scenario& sc
     const QString word = passes(verdict)              ? tr("✓ holds")
                          : verdict == Verdict::failed ? tr("✗ fails")
                                                       : tr("? undecided");
-    const TimeSpan span{bound->from, bound->to - bound->from};
+    const view::TimeSpan span{bound->from, bound->to - bound->from};
     items.push_back(
-        {{ScenarioPart::Type::expectation, *position},
+        {{builder::ScenarioPart::Type::expectation, *position},
          span,
          QRectF(QPointF(xOf(bound->from), y - 5), QPointF(xOf(bound->to), y + 5)),
          tr("%1: %2, measured %3").arg(word, qt(finding->finding.figure), qt(boundText(claim, {span, std::nullopt}))),
@@ -155,22 +155,23 @@ std::optional<TimelineLayer::Drag> TimelineLayer::dragAt(QPointF position) const
   return Drag{std::nullopt, Grip::whole, position, position};
 }
 
-TimeSpan TimelineLayer::spanOf(const Drag& drag) const {
+view::TimeSpan TimelineLayer::spanOf(const Drag& drag) const {
   const Timeline& timeline = room_.timeline();
   const Duration shown = timeline.axis().span().length;
   const Instant grabbed = timeline.timeAt(drag.from.x()), now = timeline.timeAt(drag.to.x());
   if (!drag.item) return {std::min(grabbed, now), std::max(grabbed, now) - std::min(grabbed, now)};
-  const TimeSpan span = drag.item->span;
+  const view::TimeSpan span = drag.item->span;
   const Instant end = room_.session().end();
   const Duration least = std::min(shown / 100, span.length);
-  if (drag.grip == Grip::end) return {span.from, std::max(roundedTime(now, shown) - span.from, least)};
+  if (drag.grip == Grip::end) return {span.from, std::max(builder::roundedTime(now, shown) - span.from, least)};
   if (drag.grip == Grip::start) {
-    const Instant from = std::min(roundedTime(now, shown), span.to() - least);
+    const Instant from = std::min(builder::roundedTime(now, shown), span.to() - least);
     return {from, span.to() - from};
   }
   // A line is moved up and down, and a bar sideways.
   if (!isFault(*drag.item)) return span;
-  return {roundedTime(std::clamp(span.from + (now - grabbed), Instant::start(), end - shown / 50), shown), span.length};
+  return {builder::roundedTime(std::clamp(span.from + (now - grabbed), Instant::start(), end - shown / 50), shown),
+          span.length};
 }
 
 ClaimBound TimelineLayer::boundOf(const Drag& drag) const {
@@ -189,7 +190,7 @@ void TimelineLayer::finish(const Drag& drag) {
   }
   if (drag.item && isFault(*drag.item))
     return emit edited(withFaultMoved(desk_.system(), drag.item->part.name, drag.item->span, spanOf(drag)), {});
-  const ClaimBound bound = boundOf(drag);
+  const ClaimBound bound = view::boundOf(drag);
   if (bound.window && bound.window->length <= Duration()) return;
   emit edited(withExpectation(desk_.system(), *room_.claims().at(0), bound,
                               drag.item ? std::optional(drag.item->part.name) : std::nullopt),
@@ -280,7 +281,7 @@ void TimelineLayer::paintEvent(QPaintEvent* /*event*/) {
     for (const double rise : {arm, -arm}) painter.drawLine(cross - QPointF(arm, rise), cross + QPointF(arm, rise));
   }
   if (!drag_ || !drag_->hasMoved || drag_->grip == Grip::cross || !desk_.isActive()) return;
-  const TimeSpan span = spanOf(*drag_);
+  const view::TimeSpan span = spanOf(*drag_);
   const double left = xOf(span.from), right = std::max(xOf(span.to()), left + 5);
   if (drag_->item && isFault(*drag_->item)) {
     const QRectF bar(left, drag_->item->area.top(), right - left, drag_->item->area.height());
@@ -291,7 +292,7 @@ void TimelineLayer::paintEvent(QPaintEvent* /*event*/) {
     paintLabel(painter, tr("at %1%2").arg(qt(exact_text(span.from.since_start())), length), bar.topRight(), look.ink());
     return;
   }
-  const ClaimBound bound = boundOf(*drag_);
+  const ClaimBound bound = view::boundOf(*drag_);
   const double offset = drag_->item ? drag_->item->offset : 0;
   const double y = bound.value ? plot().y_of(*bound.value + offset) : drag_->from.y();
   rule(left, right, y, look.ink());

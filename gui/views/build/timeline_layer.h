@@ -20,8 +20,8 @@ class TimelineLayer final : public QWidget {
  public:
   // A fault's bar or an expectation's line.
   struct Item {
-    ScenarioPart part;
-    TimeSpan span;
+    builder::ScenarioPart part;
+    view::TimeSpan span;
     QRectF area;  // in the timeline's pixels
     QString label = {};
     bool holds = false;
@@ -37,8 +37,8 @@ class TimelineLayer final : public QWidget {
 
  signals:
   void edited(const orrery::EditedText& text, const QString& name);
-  void cardWanted(const orrery::gui::ScenarioPart& part);
-  void removalWanted(const orrery::gui::ScenarioPart& part);
+  void cardWanted(const orrery::builder::ScenarioPart& part);
+  void removalWanted(const orrery::builder::ScenarioPart& part);
 
  protected:
   bool eventFilter(QObject* watched, QEvent* event) override;
@@ -55,7 +55,7 @@ class TimelineLayer final : public QWidget {
 
   void addExpectations(std::vector<Item>& items, const Scenario& scenario, const scene::PlotScale& plot) const;
   std::optional<Drag> dragAt(QPointF position) const;
-  TimeSpan spanOf(const Drag& drag) const;
+  view::TimeSpan spanOf(const Drag& drag) const;
   ClaimBound boundOf(const Drag& drag) const;
   void finish(const Drag& drag);
   scene::PlotScale plot() const;

@@ -3,8 +3,8 @@
 #include <QBoxLayout>
 
 #include "models/qt_text.h"
-#include "presentation/opening_time.h"
-#include "presentation/scene/layout.h"
+#include "view/opening_time.h"
+#include "view/scene/layout.h"
 #include "views/common/pill.h"
 #include "views/common/playback_actions.h"
 #include "views/common/scene_header.h"
@@ -56,7 +56,7 @@ void DesignScene::seekTrouble() {
 }
 
 void DesignScene::makeStage() {
-  constexpr Vec2 kLaptopStage{966, 350};
+  constexpr view::Vec2 kLaptopStage{966, 350};
   stage_ = new Stage(*session_, marks_, playback_, show_, this);
   stage_->setCardLayout(std::make_shared<scene::Layout>(scene::Layout{kLaptopStage}));
 }

@@ -42,7 +42,7 @@ class DesignScene final : public QWidget {
 
   std::unique_ptr<ChildRun> run_;  // owns the run file
   std::unique_ptr<RunSession> session_;
-  Marks marks_;
+  view::Marks marks_;
   Playback playback_;
   Claims claims_;
   std::vector<RunFinding> findings_;

@@ -2,11 +2,11 @@
 
 #include <QMenu>
 
-#include "editing/action_time.h"
-#include "editing/admin_commands.h"
-#include "editing/breaks.h"
 #include "models/qt_text.h"
 #include "presenters/run_session.h"
+#include "view/actions/action_time.h"
+#include "view/actions/admin_commands.h"
+#include "view/actions/breaks.h"
 #include "views/common/look.h"
 #include "views/common/settings_dialog.h"
 
@@ -44,14 +44,14 @@ void popUpMenu(QMenu* menu, QPoint where) {
   }
 }
 
-CommandMenus::CommandMenus(RunSession& session, const Scenario* scenario, const Marks& marks, QWidget& room)
+CommandMenus::CommandMenus(RunSession& session, const Scenario* scenario, const view::Marks& marks, QWidget& room)
     : QObject(&session), session_(session), scenario_(scenario), marks_(marks), room_(room) {}
 
 bool CommandMenus::addFor(QMenu& menu, const picture::Subject& subject) try {
   if (scenario_ == nullptr) return false;
   // Before the first event no node runs that could receive a command.
   if (session_.event() == RecordId{}) session_.seek(Instant::start());
-  const auto commands = commandsFor({*scenario_, session_.file(), session_.frame(), marks_}, subject);
+  const auto commands = view::commandsFor({*scenario_, session_.file(), session_.frame(), marks_}, subject);
   add(menu, commands);
   return !commands.empty();
 } catch (const SqliteError& error) {
@@ -61,7 +61,7 @@ bool CommandMenus::addFor(QMenu& menu, const picture::Subject& subject) try {
 
 bool CommandMenus::addEndings(QMenu& menu, const std::vector<NodeId>& nodes) {
   if (scenario_ == nullptr) return false;
-  const auto commands = commandsToEndFaults({*scenario_, session_.file(), session_.frame(), marks_}, nodes);
+  const auto commands = view::commandsToEndFaults({*scenario_, session_.file(), session_.frame(), marks_}, nodes);
   add(menu, commands);
   return !commands.empty();
 }
@@ -76,10 +76,10 @@ void CommandMenus::addAll(QMenu& menu) {
   if (menu.isEmpty()) menu.addAction(tr("No admin command applies, and no fault is active"))->setEnabled(false);
 }
 
-void CommandMenus::add(QMenu& menu, const std::vector<AdminCommand>& commands) {
-  const Instant at = breakTime(session_.file(), session_.frame());
+void CommandMenus::add(QMenu& menu, const std::vector<view::AdminCommand>& commands) {
+  const Instant at = view::breakTime(session_.file(), session_.frame());
   QMenu* below = nullptr;
-  for (const AdminCommand& command : commands) {
+  for (const view::AdminCommand& command : commands) {
     const QString heading = withoutMnemonic(qt(command.heading));
     if (!heading.isEmpty() && (below == nullptr || below->title() != heading)) below = menu.addMenu(heading);
     const QString label = withoutMnemonic(qt(command.label)) + (command.asks.empty() ? QString() : tr("…"));
@@ -88,7 +88,7 @@ void CommandMenus::add(QMenu& menu, const std::vector<AdminCommand>& commands) {
   }
 }
 
-void CommandMenus::choose(const AdminCommand& command, Instant at) {
+void CommandMenus::choose(const view::AdminCommand& command, Instant at) {
   if (command.asks.empty() && issue(command, at).empty()) return;
   auto* dialog = new SettingsDialog(room_, qt(command.label), command.asks, [this, command, at](const auto& answers) {
     return issue(command.answered(answers), at);
@@ -98,9 +98,9 @@ void CommandMenus::choose(const AdminCommand& command, Instant at) {
   if (command.asks.empty()) dialog->accept();
 }
 
-std::string CommandMenus::issue(const AdminCommand& command, Instant at) {
-  const auto overrides = overridesOfAction(session_.file(), command.settings, command.faults, at);
-  std::string error = errorOfOverrides(session_.file(), overrides);
+std::string CommandMenus::issue(const view::AdminCommand& command, Instant at) {
+  const auto overrides = view::overridesOfAction(session_.file(), command.settings, command.faults, at);
+  std::string error = view::errorOfOverrides(session_.file(), overrides);
   if (!error.empty()) return error;
   QStringList set;
   for (const std::string& one : overrides) set << qt(one);

@@ -7,7 +7,7 @@
 #include <QObject>
 #include <QPoint>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 class QMenu;
 class QWidget;
@@ -38,7 +38,7 @@ class CommandMenus final : public QObject {
   Q_OBJECT
  public:
   // `scenario` is null if this version cannot read the run's. Dialogs belong to `room`.
-  CommandMenus(RunSession& session, const Scenario* scenario, const Marks& marks, QWidget& room);
+  CommandMenus(RunSession& session, const Scenario* scenario, const view::Marks& marks, QWidget& room);
 
   bool addFor(QMenu& menu, const picture::Subject& subject);
   // For the active faults that hit all of these nodes.
@@ -51,14 +51,14 @@ class CommandMenus final : public QObject {
   void wanted(const QStringList& overrides, const QString& name, orrery::Instant at);
 
  private:
-  void add(QMenu& menu, const std::vector<AdminCommand>& commands);
-  void choose(const AdminCommand& command, Instant at);
+  void add(QMenu& menu, const std::vector<view::AdminCommand>& commands);
+  void choose(const view::AdminCommand& command, Instant at);
   // Returns why the command is invalid, or an empty text.
-  std::string issue(const AdminCommand& command, Instant at);
+  std::string issue(const view::AdminCommand& command, Instant at);
 
   RunSession& session_;
   const Scenario* scenario_;
-  const Marks& marks_;
+  const view::Marks& marks_;
   QWidget& room_;
 };
 

@@ -2,7 +2,7 @@
 
 #include <cmath>
 
-#include "presentation/theme.h"
+#include "view/theme.h"
 
 namespace orrery::gui {
 
@@ -50,12 +50,12 @@ void drawHead(QPainter& painter, MessageLook message, const QPointF& from, const
   painter.drawPolygon(head);
 }
 
-void drawOutage(QPainter& painter, const QRectF& where, Outage::Kind kind) {
+void drawOutage(QPainter& painter, const QRectF& where, view::Outage::Kind kind) {
   const Look& look = Look::instance();
   painter.save();
   painter.setRenderHint(QPainter::Antialiasing, false);
   painter.fillRect(where, look.panel());
-  if (kind == Outage::Kind::paused) {
+  if (kind == view::Outage::Kind::paused) {
     painter.fillRect(where, QBrush(look.quietInk(), Qt::FDiagPattern));
   } else {
     painter.setPen(QPen(look.quietInk(), 1, Qt::DotLine));

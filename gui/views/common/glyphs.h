@@ -3,8 +3,8 @@
 
 #include <QPainter>
 
-#include "core/message.h"
-#include "presentation/ribbon.h"
+#include "base/core/message.h"
+#include "view/ribbon.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {
@@ -16,7 +16,7 @@ void drawHead(QPainter& painter, MessageLook message, const QPointF& from, const
 void drawCross(QPainter& painter, const QPointF& at, double size);
 void drawDiamond(QPainter& painter, const QPointF& at, double size);
 
-void drawOutage(QPainter& painter, const QRectF& where, Outage::Kind kind);
+void drawOutage(QPainter& painter, const QRectF& where, view::Outage::Kind kind);
 
 // Of a band that gathers what is too dense to be drawn one by one, on a panel; `share` from 0 to 1 of the densest. Seen
 // in the last row: 3 to 1 against the panel where it is densest, half as much where there is least.

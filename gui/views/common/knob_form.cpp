@@ -13,7 +13,7 @@
 #include <QSlider>
 #include <QVBoxLayout>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "models/qt_text.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
@@ -69,10 +69,10 @@ KnobForm::KnobForm(QString effect, QWidget* parent) : QWidget(parent), effect_(s
   column->setContentsMargins(0, 0, 0, 0);
 }
 
-void KnobForm::setKnobs(const std::vector<KnobValue>& knobs) {
-  for (const KnobValue& knob : knobs) {
+void KnobForm::setKnobs(const std::vector<editing::KnobValue>& knobs) {
+  for (const editing::KnobValue& knob : knobs) {
     values_[qt(knob.knob.path)] = qt(knob.value);
-    const auto scale = knob.knob.values.empty() ? KnobScale::of(knob.knob, knob.parameter) : std::nullopt;
+    const auto scale = knob.knob.values.empty() ? editing::KnobScale::of(knob.knob, knob.parameter) : std::nullopt;
     QWidget* field = scale ? makeRange(knob, *scale) : makeChoice(knob);
     field->setEnabled(knob.missing.empty());
     const QString name = qt(knob.knob.label);
@@ -91,7 +91,7 @@ void KnobForm::turn(const QString& path, const QString& value) {
   if (std::exchange(values_[path], value) != value) emit turned(path, value);
 }
 
-QString KnobForm::hint(const KnobValue& knob) const {
+QString KnobForm::hint(const editing::KnobValue& knob) const {
   QStringList lines{qt(knob.knob.path)};
   if (knob.parameter != nullptr && !knob.parameter->help.empty()) lines << qt(knob.parameter->help);
   if (!knob.knob.low.empty())
@@ -105,7 +105,7 @@ QString KnobForm::hint(const KnobValue& knob) const {
   return lines.join(QLatin1Char('\n'));
 }
 
-QWidget* KnobForm::makeChoice(const KnobValue& knob) {
+QWidget* KnobForm::makeChoice(const editing::KnobValue& knob) {
   auto* choice = new QComboBox(this);
   new KnobFieldFilter(*choice);
   choice->setAccessibleName(qt(knob.knob.label));
@@ -123,7 +123,7 @@ QWidget* KnobForm::makeChoice(const KnobValue& knob) {
   return choice;
 }
 
-QWidget* KnobForm::makeRange(const KnobValue& knob, const KnobScale& scale) {
+QWidget* KnobForm::makeRange(const editing::KnobValue& knob, const editing::KnobScale& scale) {
   auto* box = new QWidget(this);
   auto* line = new QGridLayout(box);
   line->setContentsMargins(0, 0, 0, 6);

@@ -6,8 +6,8 @@
 
 #include <QWidget>
 
-#include "editing/knob_scale.h"
-#include "editing/knob_values.h"
+#include "scenario/editing/knob_scale.h"
+#include "scenario/editing/knob_values.h"
 
 namespace orrery::gui {
 
@@ -18,18 +18,18 @@ class KnobForm final : public QWidget {
   explicit KnobForm(QString effect, QWidget* parent = nullptr);
 
   // Call it once: each run has a form of its own.
-  void setKnobs(const std::vector<KnobValue>& knobs);
+  void setKnobs(const std::vector<editing::KnobValue>& knobs);
 
  signals:
   // By hand. The value is in the scenario language.
   void turned(const QString& path, const QString& value);
 
  private:
-  QWidget* makeChoice(const KnobValue& knob);
-  QWidget* makeRange(const KnobValue& knob, const KnobScale& scale);
+  QWidget* makeChoice(const editing::KnobValue& knob);
+  QWidget* makeRange(const editing::KnobValue& knob, const editing::KnobScale& scale);
   // Emits turned() if the value is new.
   void turn(const QString& path, const QString& value);
-  QString hint(const KnobValue& knob) const;
+  QString hint(const editing::KnobValue& knob) const;
 
   QString effect_;
   std::map<QString, QString> values_;  // by path

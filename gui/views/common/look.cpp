@@ -6,7 +6,7 @@
 #include <QMetaEnum>
 #include <QProxyStyle>
 
-#include "presentation/theme.h"
+#include "view/theme.h"
 #include "views/common/popup_frame.h"
 
 namespace orrery::gui {

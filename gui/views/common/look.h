@@ -5,7 +5,7 @@
 #include <QFont>
 #include <QObject>
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 class QApplication;
 

@@ -6,7 +6,7 @@
 
 #include <QToolButton>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery::gui {
 

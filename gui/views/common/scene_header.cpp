@@ -4,7 +4,7 @@
 #include <QToolTip>
 
 #include "models/qt_text.h"
-#include "presentation/claim/framing.h"
+#include "view/claim/framing.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/shape_painter.h"

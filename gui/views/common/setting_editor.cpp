@@ -12,23 +12,23 @@ namespace orrery::gui {
 
 namespace {
 
-QWidget* editorFor(const SettingField& field) {
+QWidget* editorFor(const editing::SettingField& field) {
   if (field.parameter.type == ParameterType::section) return new QCheckBox;
   if (field.choices.empty()) {
     auto* line = new QLineEdit;
-    line->setPlaceholderText(qt(fallbackOf(field)));
+    line->setPlaceholderText(qt(editing::fallbackOf(field)));
     return line;
   }
   auto* box = new QComboBox;
   box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
   box->setEditable(field.hasOpenChoices());
-  if (!box->isEditable()) box->addItem(qt(fallbackOf(field)), QString());
+  if (!box->isEditable()) box->addItem(qt(editing::fallbackOf(field)), QString());
   for (const std::string& choice : field.choices) box->addItem(qt(choice), qt(choice));
   box->view()->setMinimumWidth(box->view()->sizeHintForColumn(0) + 24);
   if (box->isEditable()) {
     box->setInsertPolicy(QComboBox::NoInsert);
     box->setCompleter(nullptr);
-    box->lineEdit()->setPlaceholderText(qt(fallbackOf(field)));
+    box->lineEdit()->setPlaceholderText(qt(editing::fallbackOf(field)));
   }
   // The wheel scrolls the form instead of changing the value under the pointer.
   box->setFocusPolicy(Qt::StrongFocus);
@@ -37,16 +37,16 @@ QWidget* editorFor(const SettingField& field) {
 
 }  // namespace
 
-QWidget* makeSettingEditor(const SettingField& field) {
+QWidget* makeSettingEditor(const editing::SettingField& field) {
   QWidget* editor = editorFor(field);
   editor->setObjectName(qt(field.path));
   editor->setAccessibleName(qt(field.path));
-  editor->setAccessibleDescription(typeset(qt(helpOf(field))));
+  editor->setAccessibleDescription(typeset(qt(editing::helpOf(field))));
   showInEditor(editor, field);
   return editor;
 }
 
-void showInEditor(QWidget* editor, const SettingField& field) {
+void showInEditor(QWidget* editor, const editing::SettingField& field) {
   const QString value = qt(field.value);
   if (auto* section = qobject_cast<QCheckBox*>(editor)) section->setChecked(!value.isEmpty());
   if (auto* box = qobject_cast<QComboBox*>(editor)) {
@@ -67,7 +67,7 @@ QLineEdit* lineOfEditor(QWidget* editor) {
 std::string enteredIn(const QWidget* editor) {
   if (const auto* line = qobject_cast<const QLineEdit*>(editor)) return line->text().trimmed().toStdString();
   if (const auto* section = qobject_cast<const QCheckBox*>(editor))
-    return std::string(section->isChecked() ? kSectionOn : "");
+    return std::string(section->isChecked() ? editing::kSectionOn : "");
   const auto* box = qobject_cast<const QComboBox*>(editor);
   return (box->isEditable() ? box->currentText().trimmed() : box->currentData().toString()).toStdString();
 }

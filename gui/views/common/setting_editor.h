@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-#include "editing/setting_field.h"
+#include "scenario/editing/setting_field.h"
 
 class QLineEdit;
 
@@ -14,8 +14,8 @@ namespace orrery::gui {
 // Null if nothing can be typed in the editor.
 QLineEdit* lineOfEditor(QWidget* editor);
 // It has no parent yet, and the field's path as its object name.
-QWidget* makeSettingEditor(const SettingField& field);
-void showInEditor(QWidget* editor, const SettingField& field);
+QWidget* makeSettingEditor(const editing::SettingField& field);
+void showInEditor(QWidget* editor, const editing::SettingField& field);
 // In the form of SettingField::value.
 std::string enteredIn(const QWidget* editor);
 

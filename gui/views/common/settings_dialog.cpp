@@ -16,7 +16,8 @@
 
 namespace orrery::gui {
 
-SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vector<SettingField> fields, Apply apply)
+SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vector<editing::SettingField> fields,
+                               Apply apply)
     : QDialog(&parent), fields_(std::move(fields)), apply_(std::move(apply)) {
   constexpr std::size_t kRowsAtOnce = 10;
   constexpr int kWidth = 680, kHeight = 600, kHelpLines = 2;
@@ -73,19 +74,20 @@ QString SettingsDialog::error() const { return error_->text(); }
 void SettingsDialog::addRows(bool hasSections) {
   // The title names what all paths have in common.
   std::string shared = fields_.empty() ? "" : fields_.front().path;
-  for (const SettingField& field : fields_) shared.erase(std::ranges::mismatch(shared, field.path).in1, shared.end());
-  const auto nameOf = [&](const SettingField& field) {
+  for (const editing::SettingField& field : fields_)
+    shared.erase(std::ranges::mismatch(shared, field.path).in1, shared.end());
+  const auto nameOf = [&](const editing::SettingField& field) {
     return qt(field.path.substr(shared.rfind('.') + 1)).replace(u'_', u' ');
   };
-  const auto sectionOf = [&](const SettingField& field) {
+  const auto sectionOf = [&](const editing::SettingField& field) {
     return hasSections && nameOf(field).contains(u'.') ? nameOf(field).section(u'.', 0, 0) : QString();
   };
   if (hasSections)
-    std::ranges::stable_sort(fields_, {}, [&](const SettingField& field) {
+    std::ranges::stable_sort(fields_, {}, [&](const editing::SettingField& field) {
       return std::pair(!field.isMain, sectionOf(field).toStdString());
     });
   QLabel* heading = nullptr;
-  for (const SettingField& field : fields_) {
+  for (const editing::SettingField& field : fields_) {
     const QString section = sectionOf(field), topic = section.isEmpty() ? tr("general") : section;
     const QString title = field.isMain ? capitalised(topic) : tr("More %1 settings").arg(topic);
     if (hasSections && (heading == nullptr || heading->text() != title)) {
@@ -126,10 +128,10 @@ bool SettingsDialog::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void SettingsDialog::accept() {
-  std::vector<SettingChange> changes;
+  std::vector<editing::SettingChange> changes;
   for (std::size_t i = 0; i < fields_.size(); ++i)
     if (const std::string entered = enteredIn(editors_[i]); entered != fields_[i].value)
-      changes.push_back(changeOf(fields_[i], entered));
+      changes.push_back(editing::changeOf(fields_[i], entered));
   const std::string error = apply_(changes);
   if (error.empty()) return QDialog::accept();
   error_->setText(qt(error));

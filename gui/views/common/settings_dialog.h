@@ -6,7 +6,7 @@
 
 #include <QDialog>
 
-#include "editing/setting_field.h"
+#include "scenario/editing/setting_field.h"
 
 class QFormLayout;
 class QLabel;
@@ -17,10 +17,10 @@ class SettingsDialog final : public QDialog {
   Q_OBJECT
  public:
   // Takes the fields that the user changed. Returns why they are refused, or an empty text.
-  using Apply = std::function<std::string(const std::vector<SettingChange>& changes)>;
+  using Apply = std::function<std::string(const std::vector<editing::SettingChange>& changes)>;
 
   // Deletes itself when it closes. Each editor has its field's path as its object name.
-  SettingsDialog(QWidget& parent, const QString& title, std::vector<SettingField> fields, Apply apply);
+  SettingsDialog(QWidget& parent, const QString& title, std::vector<editing::SettingField> fields, Apply apply);
 
   QString error() const;
   void accept() override;
@@ -32,7 +32,7 @@ class SettingsDialog final : public QDialog {
   void addRows(bool hasSections);
   void filter(const QString& words);
 
-  std::vector<SettingField> fields_;
+  std::vector<editing::SettingField> fields_;
   std::vector<QWidget*> editors_;  // by field
   Apply apply_;
   QFormLayout* form_ = nullptr;

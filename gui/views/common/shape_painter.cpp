@@ -6,8 +6,8 @@
 #include <QPainterPathStroker>
 
 #include "models/qt_text.h"
-#include "presentation/text_metrics.h"
-#include "presentation/theme.h"
+#include "view/text_metrics.h"
+#include "view/theme.h"
 #include "views/common/glyphs.h"
 #include "views/common/look.h"
 

@@ -7,7 +7,7 @@
 #include <QColor>
 #include <QPainter>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery::gui {
 
@@ -28,7 +28,7 @@ ShapeMapping uniformMapping(QPointF origin, double scale, Instant time = {});
 // The diagram is centred in the area, as large as fits.
 ShapeMapping fittedMapping(const picture::Diagram& diagram, const QRectF& area, Instant time = {});
 
-// Unhinted, so that its widths are those of presentation/text_metrics.h.
+// Unhinted, so that its widths are those of view/text_metrics.h.
 QFont shapeFont(double pixels, bool isBold);
 // Condensed if the text is wider than the layout expects. Inter 4, for example, has a wider % than Inter 3.
 QFont fittedFont(QFont font, const QString& text);

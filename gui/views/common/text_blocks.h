@@ -5,7 +5,7 @@
 #include <QLabel>
 #include <QScrollArea>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery::gui {
 

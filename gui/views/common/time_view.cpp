@@ -9,7 +9,7 @@
 #include <QToolTip>
 
 #include "models/qt_text.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
 
@@ -59,11 +59,11 @@ double TimeView::scale() const { return Look::instance().scale(); }
 int TimeView::gutterWidth() const { return qRound(gutter_ * scale()); }
 int TimeView::rulerHeight() const { return qRound(22 * scale()); }
 
-TimelineAxis TimeView::axis() const {
-  return TimelineAxis(axis_.span(), std::max(1, viewport()->width() - gutterWidth() - qRound(12 * scale())));
+view::TimelineAxis TimeView::axis() const {
+  return view::TimelineAxis(axis_.span(), std::max(1, viewport()->width() - gutterWidth() - qRound(12 * scale())));
 }
 
-double TimeView::besidePlayhead(const TimelineAxis& axis, double width) const {
+double TimeView::besidePlayhead(const view::TimelineAxis& axis, double width) const {
   const double playhead = axis.xOf(session_.time()), air = 4 * scale();
   const bool isBefore = playhead + air + width > axis.width() && playhead - air - width >= 0;
   return std::max(0.0, std::min(isBefore ? playhead - air - width : playhead + air, axis.width() - width));
@@ -118,7 +118,7 @@ void TimeView::selectNeighbour(bool forward) {
       if (before != events.rend()) found = &*before;
     }
     if (found == nullptr) return;
-    axis_.show(following(axis_.span(), found->record.time, session_.end()));
+    axis_.show(view::following(axis_.span(), found->record.time, session_.end()));
     session_.selectEvent(found->record.id);
   });
 }
@@ -177,7 +177,7 @@ void TimeView::drawKept() {
   kept_.fill(look.panel());
   QPainter painter(&kept_);
   painter.setRenderHint(QPainter::Antialiasing);
-  const TimelineAxis shown = axis();
+  const view::TimelineAxis shown = axis();
   const int top = rulerHeight();
   const int scrolled = verticalScrollBar()->value();
   const QRect visible(0, scrolled, size.width() - gutterWidth(), size.height() - top);
@@ -187,7 +187,7 @@ void TimeView::drawKept() {
   painter.translate(gutterWidth(), top - scrolled);
   paintFaults(painter, shown, QRectF(visible));
   painter.setPen(look.hairline());
-  for (const TimelineAxis::Tick& tick : shown.ticks(96 * scale()))
+  for (const view::TimelineAxis::Tick& tick : shown.ticks(96 * scale()))
     if (tick.isMajor)
       painter.drawLine(QPointF(tick.x, visible.top()),
                        QPointF(tick.x, std::min<double>(visible.bottom(), axisBottom())));
@@ -203,14 +203,14 @@ void TimeView::drawKept() {
 }
 
 // As long as a fault is in force, so that one sees what it did to each curve and ribbon.
-void TimeView::paintFaults(QPainter& painter, const TimelineAxis& shown, const QRectF& area) const {
+void TimeView::paintFaults(QPainter& painter, const view::TimelineAxis& shown, const QRectF& area) const {
   if (axis_.marks() == nullptr) return;
   QColor tint = Look::instance().of(Standing::refusing);
   QColor edge = tint;
   tint.setAlphaF(0.045F);
   edge.setAlphaF(0.5F);
   const double bottom = std::min(area.bottom(), axisBottom());
-  for (const FaultSpan& fault : axis_.marks()->faults()) {
+  for (const view::FaultSpan& fault : axis_.marks()->faults()) {
     const double from = std::max(-2.0, shown.xOf(fault.from));
     const double to = std::min(shown.width(), shown.xOf(fault.to.value_or(session_.reached())));
     if (to < 0 || from > shown.width()) continue;
@@ -221,7 +221,7 @@ void TimeView::paintFaults(QPainter& painter, const TimelineAxis& shown, const Q
   }
 }
 
-QRectF TimeView::timePlate(const TimelineAxis& shown) const {
+QRectF TimeView::timePlate(const view::TimelineAxis& shown) const {
   const double x = gutterWidth() + shown.xOf(session_.time());
   if (x < gutterWidth() - 1 || x > viewport()->width()) return {};
   const QFontMetricsF metrics(Look::instance().words(11));
@@ -229,7 +229,7 @@ QRectF TimeView::timePlate(const TimelineAxis& shown) const {
   return {std::max<double>(gutterWidth(), std::min(x - wide / 2, viewport()->width() - wide)), 1, wide, rulerHeight() - 3.0};
 }
 
-void TimeView::paintRuler(QPainter& painter, const TimelineAxis& shown) {
+void TimeView::paintRuler(QPainter& painter, const view::TimelineAxis& shown) {
   const Look& look = Look::instance();
   const int top = rulerHeight();
   painter.save();
@@ -241,7 +241,7 @@ void TimeView::paintRuler(QPainter& painter, const TimelineAxis& shown) {
   painter.setFont(look.words(11));
   painter.setClipRect(gutterWidth(), 0, viewport()->width() - gutterWidth(), top);
   const QRectF plate = timePlate(shown);
-  for (const TimelineAxis::Tick& tick : shown.ticks(96 * scale())) {
+  for (const view::TimelineAxis::Tick& tick : shown.ticks(96 * scale())) {
     const double x = gutterWidth() + tick.x;
     painter.setPen(look.hairline());
     painter.drawLine(QPointF(x, top - (tick.isMajor ? 16 : 4) * scale()), QPointF(x, top - 1));
@@ -254,7 +254,7 @@ void TimeView::paintRuler(QPainter& painter, const TimelineAxis& shown) {
   painter.restore();
 }
 
-void TimeView::paintCover(QPainter& painter, const TimelineAxis& shown) {
+void TimeView::paintCover(QPainter& painter, const view::TimelineAxis& shown) {
   const double left = std::max(0.0, shown.xOf(session_.seenUntil())) + 1;
   const double bottom =
       std::min<double>(viewport()->height(), rulerHeight() + axisBottom() - verticalScrollBar()->value());
@@ -273,7 +273,7 @@ void TimeView::paintCover(QPainter& painter, const TimelineAxis& shown) {
   painter.drawText(area.adjusted(0, 0, -12 * scale(), -6 * scale()), Qt::AlignRight | Qt::AlignBottom, text);
 }
 
-void TimeView::paintPlayhead(QPainter& painter, const TimelineAxis& shown) {
+void TimeView::paintPlayhead(QPainter& painter, const view::TimelineAxis& shown) {
   const double x = gutterWidth() + shown.xOf(session_.time());
   const QRectF plate = timePlate(shown);
   if (plate.isNull()) return;
@@ -304,7 +304,7 @@ void TimeView::paintEvent(QPaintEvent*) {
   }
   painter.drawPixmap(0, 0, kept_);
   painter.setRenderHint(QPainter::Antialiasing);
-  const TimelineAxis shown = axis();
+  const view::TimelineAxis shown = axis();
   const int scrolled = verticalScrollBar()->value();
   const QRect visible(0, scrolled, viewport()->width() - gutterWidth(), viewport()->height() - rulerHeight());
   painter.save();
@@ -383,7 +383,7 @@ void TimeView::mouseMoveEvent(QMouseEvent* event) {
   if (!isPanning_ && moved.manhattanLength() < 5) return;
   isPanning_ = true;
   viewport()->setCursor(Qt::ClosedHandCursor);
-  const TimelineAxis before(pressedSpan_, axis().width());
+  const view::TimelineAxis before(pressedSpan_, axis().width());
   axis_.show({before.timeAt(-moved.x()), pressedSpan_.length});
 }
 

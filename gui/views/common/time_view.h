@@ -20,7 +20,7 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   TimeView(RunSession& session, const QString& name, QWidget* parent);
 
   // Where `x` of the picture lies; for tests and for views that stand beside it.
-  TimelineAxis axis() const;
+  view::TimelineAxis axis() const;
   int gutterWidth() const;
   // At scale 1, before the view is shown.
   void setGutterWidth(int pixels) { gutter_ = pixels; }
@@ -42,15 +42,15 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
 
   virtual int contentHeight() const = 0;
   // Origin: the left end of the axis, and the top of the rows as they are scrolled. Only `visible` needs painting.
-  virtual void paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) = 0;
+  virtual void paintContent(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) = 0;
   // Origin: the left edge of the names.
   virtual void paintGutter(QPainter& painter, const QRect& visible) = 0;
   // How far down the rows stand on the time axis; what is below has neither its lines nor the playhead.
   virtual double axisBottom() const { return 1e9; }
   // What changes with the moment shown, over the kept picture; same origin as paintContent.
-  virtual void paintMoment(QPainter&, const TimelineAxis&, const QRect&) {}
+  virtual void paintMoment(QPainter&, const view::TimelineAxis&, const QRect&) {}
   // Texts that neither the cover nor the playhead may hide; same origin as paintContent.
-  virtual void paintOnTop(QPainter&, const TimelineAxis&, const QRect&) {}
+  virtual void paintOnTop(QPainter&, const view::TimelineAxis&, const QRect&) {}
   // As paintMoment, among the names; same origin as paintGutter.
   virtual void paintGutterMoment(QPainter&, const QRect&) {}
   // In the coordinates of paintContent; x < 0 is among the names.
@@ -65,7 +65,7 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   void readInPieces(std::function<bool(std::size_t events)> readOn);
   // The left end of a plate of this width beside the playhead: on its right, unless the axis or what was seen ends
   // there and the left has room. It stays within the axis.
-  double besidePlayhead(const TimelineAxis& axis, double width) const;
+  double besidePlayhead(const view::TimelineAxis& axis, double width) const;
   QPointF toContent(const QPointF& viewportPoint) const;
   // What a damaged file says stands in the view's place: painting must not end the window.
   void guarded(const std::function<void()>& body);
@@ -93,12 +93,12 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   // Of the selected node, or of any where none is selected.
   void selectNeighbour(bool forward);
   // Where the ruler shows the present time; null if that is out of view.
-  QRectF timePlate(const TimelineAxis& axis) const;
-  void paintRuler(QPainter& painter, const TimelineAxis& axis);
-  void paintCover(QPainter& painter, const TimelineAxis& axis);
-  void paintPlayhead(QPainter& painter, const TimelineAxis& axis);
+  QRectF timePlate(const view::TimelineAxis& axis) const;
+  void paintRuler(QPainter& painter, const view::TimelineAxis& axis);
+  void paintCover(QPainter& painter, const view::TimelineAxis& axis);
+  void paintPlayhead(QPainter& painter, const view::TimelineAxis& axis);
   void drawKept();
-  void paintFaults(QPainter& painter, const TimelineAxis& axis, const QRectF& area) const;
+  void paintFaults(QPainter& painter, const view::TimelineAxis& axis, const QRectF& area) const;
   Hit safeHitAt(const QPointF& at);
   bool showHint(const QPoint& at, const QPoint& global);
 
@@ -110,7 +110,7 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   QString failure_;  // of reading the file
   QTimer reading_;   // runs while there is more to read
   QPointF pressedAt_;
-  TimeSpan pressedSpan_;
+  view::TimeSpan pressedSpan_;
   bool isPassive_ = false;
   bool isPressed_ = false, isPanning_ = false, isScrubbing_ = false;
 };

@@ -9,16 +9,16 @@
 #include <QToolTip>
 
 #include "models/qt_text.h"
-#include "presentation/claim/framing.h"
 #include "presenters/run_session.h"
 #include "presenters/shared_axis.h"
+#include "view/claim/framing.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 
 namespace orrery::gui {
 
-Timeline::Timeline(RunSession& session, const Marks& marks, const Claims& claims, QWidget* parent)
+Timeline::Timeline(RunSession& session, const view::Marks& marks, const Claims& claims, QWidget* parent)
     : QWidget(parent), session_(session), marks_(marks), claims_(claims) {
   setFocusPolicy(Qt::StrongFocus);
   setAccessibleName(tr("Timeline"));
@@ -38,14 +38,14 @@ void Timeline::setParting(std::optional<Instant> parting) {
   update();
 }
 
-std::optional<TimeSpan> Timeline::passage() const {
+std::optional<view::TimeSpan> Timeline::passage() const {
   if (!dragged_ || dragged_->first == dragged_->second) return std::nullopt;
   const auto [from, to] = std::minmax(dragged_->first, dragged_->second);
-  return TimeSpan{from, to - from};
+  return view::TimeSpan{from, to - from};
 }
 
 // It ends where the axis of a panel does, before that panel's scroll bar.
-TimelineAxis Timeline::axis() const {
+view::TimelineAxis Timeline::axis() const {
   const int margins = kInset + scaledPixels(12) + style()->pixelMetric(QStyle::PM_ScrollBarExtent);
   return {SharedAxis::of(session_).chosenSpan(), std::max<double>(scaledPixels(40), width() - margins)};
 }
@@ -55,15 +55,15 @@ ShapeMapping Timeline::mapping() const { return uniformMapping(QPoint(kInset, 0)
 Instant Timeline::timeAt(double x) const { return axis().timeAt(std::clamp(x - kInset, 0.0, axis().width())); }
 
 void Timeline::zoom(double factor, Instant fixed) {
-  SharedAxis::of(session_).show(zoomed(axis().span(), factor, fixed, session_.end()));
+  SharedAxis::of(session_).show(view::zoomed(axis().span(), factor, fixed, session_.end()));
 }
 
 QString Timeline::textEquivalent() const {
   QString text = tr("%1 The run ends at %2.").arg(qt(draw().summary), qt(to_text(session_.end())));
-  for (const FaultSpan* span : marks_.inForce(session_.event()))
+  for (const view::FaultSpan* span : marks_.inForce(session_.event()))
     text += QStringLiteral(" ") + QString::fromStdString(span->text) + QStringLiteral(".");
   if (parting_) text += tr(" The runs diverge at %1.").arg(QString::fromStdString(to_text(*parting_)));
-  if (const Mark* next = marks_.after(session_.event()); next != nullptr && next->time <= session_.seenUntil())
+  if (const view::Mark* next = marks_.after(session_.event()); next != nullptr && next->time <= session_.seenUntil())
     text +=
         tr(" Next, at %1: %2.").arg(QString::fromStdString(to_text(next->time)), QString::fromStdString(next->text));
   return text;
@@ -77,7 +77,7 @@ void Timeline::setEditing(bool editing) {
 picture::Diagram Timeline::draw(scene::PlotScale* plot) const try {
   using picture::Ink;
   const double scale = Look::instance().scale();
-  const TimelineAxis shown(axis().span(), axis().width() / scale);
+  const view::TimelineAxis shown(axis().span(), axis().width() / scale);
   scene::TimelineView view{shown.span(), shown.width(), height() / scale, session_.time(), session_.seenUntil(), !isEditing_};
   picture::Diagram drawn = scene::draw_timeline(session_.file(), marks_, claims_.all(), view, plot);
   if (isEditing_) {
@@ -97,7 +97,7 @@ picture::Diagram Timeline::draw(scene::PlotScale* plot) const try {
                                        .tip = tip});
   };
   if (const auto marked = passage()) shade(marked->from, marked->to(), {Ink::serving, 0, 0.25}, "Selected for a GIF");
-  if (const TimeSpan& panels = SharedAxis::of(session_).span(); panels != shown.span())
+  if (const view::TimeSpan& panels = SharedAxis::of(session_).span(); panels != shown.span())
     shade(panels.from, panels.to(), {Ink::slow, 0, 0.15}, "The panel is zoomed to this interval");
   if (parting_) shade(Instant::start(), *parting_, {Ink::quiet, 0, 0.08}, "The runs are identical here");
   if (session_.isRecording()) shade(session_.reached(), session_.end(), {Ink::quiet, 0, 0.08}, "Not simulated yet");
@@ -160,7 +160,7 @@ void Timeline::keyPressEvent(QKeyEvent* event) {
 }
 
 QString Timeline::tipAt(QPointF position) const {
-  const TimelineAxis all = axis();
+  const view::TimelineAxis all = axis();
   const Instant time = timeAt(position.x());
   QString text = qt(to_text(time));
   if (time > session_.seenUntil()) return text;
@@ -175,7 +175,7 @@ QString Timeline::tipAt(QPointF position) const {
   constexpr double kReach = 6;
   constexpr int kMost = 8;
   int told = 0;
-  for (const Mark& mark : marks_.all()) {
+  for (const view::Mark& mark : marks_.all()) {
     if (std::abs(kInset + all.xOf(mark.time) - position.x()) > kReach || mark.time > session_.seenUntil()) continue;
     if (++told > kMost) return text + QStringLiteral("\n…");
     text +=

@@ -5,8 +5,8 @@
 
 #include <QWidget>
 
-#include "presentation/timeline_axis.h"
 #include "presenters/claims.h"
+#include "view/timeline_axis.h"
 #include "views/common/shape_painter.h"
 #include "views/common/text_equivalent.h"
 
@@ -20,16 +20,16 @@ class Timeline final : public QWidget, public TextEquivalent {
   static constexpr int kInset = 8;
 
   // All must outlive this.
-  Timeline(RunSession& session, const Marks& marks, const Claims& claims, QWidget* parent = nullptr);
+  Timeline(RunSession& session, const view::Marks& marks, const Claims& claims, QWidget* parent = nullptr);
 
   // Marks the moment at which this run and another part.
   void setParting(std::optional<Instant> parting);
 
   // What was marked by dragging with Shift; a click without it takes the mark away.
-  std::optional<TimeSpan> passage() const;
+  std::optional<view::TimeSpan> passage() const;
 
   // It begins at x = kInset, which leaves room for the playhead.
-  TimelineAxis axis() const;
+  view::TimelineAxis axis() const;
   QString textEquivalent() const override;
 
   // For editing: the lines go on faintly beyond the playhead, and the claim's bound is left to the editor.
@@ -57,7 +57,7 @@ class Timeline final : public QWidget, public TextEquivalent {
   void scrub(double x);
 
   RunSession& session_;
-  const Marks& marks_;
+  const view::Marks& marks_;
   const Claims& claims_;
   bool isEditing_ = false;
   std::optional<Instant> parting_;

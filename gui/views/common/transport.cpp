@@ -5,9 +5,9 @@
 #include <QMenu>
 
 #include "models/qt_text.h"
-#include "presentation/claim/framing.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
+#include "view/claim/framing.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/timeline.h"

@@ -6,13 +6,13 @@
 #include <QTextBrowser>
 #include <QTextFrame>
 
-#include "findings/text.h"
 #include "models/qt_text.h"
-#include "presentation/claim/consequence.h"
-#include "presentation/requests/request_viewer.h"
 #include "presenters/run_session.h"
-#include "run_file/closing.h"
+#include "run/findings/text.h"
+#include "run/run_file/closing.h"
 #include "screens/words.h"
+#include "view/claim/consequence.h"
+#include "view/requests/request_viewer.h"
 #include "views/common/elided_lines.h"
 #include "views/common/look.h"
 #include "views/common/shape_painter.h"
@@ -125,7 +125,7 @@ QString requestLinkHtml(const run_file::RunFile& file, const RunFinding& finding
   return {};  // the room reports a damaged file
 }
 
-QString findingsHtml(const run_file::RunFile& file, const std::vector<ListedFinding>& findings) {
+QString findingsHtml(const run_file::RunFile& file, const std::vector<view::ListedFinding>& findings) {
   QString all;
   for (int position = 0; const auto& [finding, text, suspicion, begin] : findings) {
     const QString request = requestLinkHtml(file, finding, position++);

@@ -14,11 +14,11 @@
 #include <QRegularExpression>
 #include <QTabBar>
 
-#include "experiment/analysis/capacity.h"
-#include "experiment/catalog.h"
-#include "experiment/tuning/tuning_text.h"
 #include "models/qt_text.h"
 #include "scenario/library.h"
+#include "study/experiment/analysis/capacity.h"
+#include "study/experiment/catalog.h"
+#include "study/experiment/tuning/tuning_text.h"
 #include "views/common/actions.h"
 #include "views/common/elided_lines.h"
 #include "views/common/failure_note.h"

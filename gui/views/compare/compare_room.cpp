@@ -164,12 +164,12 @@ void CompareRoom::makeTable() {
 
 QString CompareRoom::summary() const { return summary_->text(); }
 
-void CompareRoom::fillMetrics(const RunsCompared& found) {
+void CompareRoom::fillMetrics(const view::RunsCompared& found) {
   metrics_->setRowCount(static_cast<int>(found.figures.all.size()));
   std::vector<std::string> names;
   names.reserve(found.figures.all.size());
-  for (const FigureChange& figure : found.figures.all) {
-    const QString cells[] = {qt(figure.label), qt(figure.before), qt(figure.after), qt(trendWord(figure.trend))};
+  for (const view::FigureChange& figure : found.figures.all) {
+    const QString cells[] = {qt(figure.label), qt(figure.before), qt(figure.after), qt(view::trendWord(figure.trend))};
     for (int column = 0; const QString& text : cells) {
       auto* item = new QTableWidgetItem(text);
       item->setToolTip(text);
@@ -191,7 +191,7 @@ void CompareRoom::showFound() {
   };
   if (!claims_.hasStarted()) claims_.read({sourceOf(leading_), sourceOf(1 - leading_)});
   fillMetrics(*found);
-  RunsCompared shown = *found;
+  view::RunsCompared shown = *found;
   shown.chart.isAfterSolid = leading_ == 1;
   summary_->showComparison(shown);
   QStringList notes;

@@ -47,7 +47,7 @@ class CompareRoom final : public QWidget {
   void makeTable();
   QWidget* makeLead();
   void showFound();
-  void fillMetrics(const RunsCompared& found);
+  void fillMetrics(const view::RunsCompared& found);
 
   std::unique_ptr<Comparison> comparison_;
   std::array<QString, 2> names_;

@@ -15,7 +15,7 @@ class ComparisonSummary::Chart final : public QWidget, public TextEquivalent {
  public:
   using QWidget::QWidget;
 
-  void setLines(const ComparisonChart& lines) {
+  void setLines(const view::ComparisonChart& lines) {
     lines_ = lines;
     update();
   }
@@ -30,10 +30,10 @@ class ComparisonSummary::Chart final : public QWidget, public TextEquivalent {
  private:
   picture::Diagram draw() const {
     const QSizeF room = (QSizeF(size()) / Look::instance().scale()).expandedTo({240, 80});
-    return drawComparisonChart(lines_, room.width(), room.height());
+    return view::drawComparisonChart(lines_, room.width(), room.height());
   }
 
-  ComparisonChart lines_;
+  view::ComparisonChart lines_;
 };
 
 QColor trendColour(Trend trend) {
@@ -60,7 +60,7 @@ ComparisonSummary::ComparisonSummary(QWidget* parent)
 
 void ComparisonSummary::showMessage(const QString& message) { words_->setPlainText(message); }
 
-void ComparisonSummary::showComparison(const RunsCompared& found) {
+void ComparisonSummary::showComparison(const view::RunsCompared& found) {
   const auto escaped = [](const std::string& plain) { return qt(plain).toHtmlEscaped(); };
   QString words = QStringLiteral("<div style='font-size:%1px; font-weight:600; color:%2'>%3</div>")
                       .arg(QString::number(scaledPixels(18)), trendColour(found.figures.trend).name(),
@@ -74,9 +74,9 @@ void ComparisonSummary::showComparison(const RunsCompared& found) {
       "<td align='right' style='white-space:pre; padding-left:16px; font-weight:600; color:%5'>%3</td>"
       "<td style='white-space:pre; padding-left:8px; color:%5'>%4</td></tr>");
   QString rows = row.arg(QString(), tr("Before"), tr("After"), QString(), trendColour(Trend::neutral).name());
-  for (const FigureChange& figure : found.figures.leading)
-    rows += row.arg(escaped(figure.label), escaped(figure.before), escaped(figure.after), qt(trendWord(figure.trend)),
-                    trendColour(figure.trend).name());
+  for (const view::FigureChange& figure : found.figures.leading)
+    rows += row.arg(escaped(figure.label), escaped(figure.before), escaped(figure.after),
+                    qt(view::trendWord(figure.trend)), trendColour(figure.trend).name());
   if (!found.figures.leading.empty())
     figures_->setHtml(QStringLiteral("<table width='100%' cellspacing='0' cellpadding='2'>%1</table>").arg(rows));
   chart_->setLines(found.chart);

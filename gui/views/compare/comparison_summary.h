@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "editing/runs_compared.h"
+#include "view/comparison/runs_compared.h"
 
 class QTextBrowser;
 
@@ -17,7 +17,7 @@ class ComparisonSummary final : public QWidget {
   explicit ComparisonSummary(QWidget* parent);
 
   void showMessage(const QString& message);
-  void showComparison(const RunsCompared& found);
+  void showComparison(const view::RunsCompared& found);
   // All that it shows, as plain text.
   QString text() const;
 

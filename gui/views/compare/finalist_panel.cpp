@@ -5,8 +5,8 @@
 #include <QPushButton>
 #include <QTableWidget>
 
-#include "experiment/tuning/tuning_text.h"
 #include "models/qt_text.h"
+#include "study/experiment/tuning/tuning_text.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "experiment/analysis/summary.h"
+#include "study/experiment/analysis/summary.h"
 
 class QTableWidget;
 

@@ -2,9 +2,9 @@
 
 #include <QLineEdit>
 
-#include "experiment/planning/measures.h"
 #include "models/qt_text.h"
 #include "models/variations.h"
+#include "study/experiment/planning/measures.h"
 #include "views/compare/form_fields.h"
 
 namespace orrery::gui {

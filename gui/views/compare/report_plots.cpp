@@ -5,8 +5,8 @@
 #include <QScrollArea>
 #include <QSvgRenderer>
 
-#include "experiment/report/svg.h"
 #include "models/qt_text.h"
+#include "study/experiment/report/svg.h"
 #include "views/common/look.h"
 #include "views/compare/runs_chart.h"
 

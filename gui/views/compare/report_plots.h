@@ -5,7 +5,7 @@
 
 #include <QTabWidget>
 
-#include "experiment/report/report_charts.h"
+#include "study/experiment/report/report_charts.h"
 
 namespace orrery::gui {
 

@@ -7,7 +7,7 @@
 
 #include <QWidget>
 
-#include "experiment/analysis/summary.h"
+#include "study/experiment/analysis/summary.h"
 #include "views/common/text_equivalent.h"
 
 namespace orrery::gui {

@@ -2,8 +2,8 @@
 
 #include <QLineEdit>
 
-#include "experiment/planning/measures.h"
 #include "models/qt_text.h"
+#include "study/experiment/planning/measures.h"
 #include "views/compare/form_fields.h"
 
 namespace orrery::gui {

@@ -7,9 +7,9 @@
 #include <QScrollBar>
 #include <QSpinBox>
 
-#include "experiment/tuning/tuning.h"
 #include "models/qt_text.h"
 #include "models/timeline_edits.h"
+#include "study/experiment/tuning/tuning.h"
 #include "views/compare/factor_row.h"
 #include "views/compare/form_fields.h"
 #include "views/compare/objective_row.h"

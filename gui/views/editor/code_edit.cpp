@@ -10,8 +10,8 @@
 #include <QStandardItemModel>
 #include <QTextBlock>
 
-#include "editing/completion.h"
 #include "models/qt_text.h"
+#include "scenario/editing/completion.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {
@@ -126,12 +126,12 @@ void CodeEdit::makeCompleter() {
 
 void CodeEdit::complete() {
   const QString text = toPlainText();
-  const Completions found = completionsAt(text.toStdString(), text.left(textCursor().position()).toStdString());
+  const editing::Completions found = editing::completionsAt(text.toStdString(), text.left(textCursor().position()).toStdString());
   if (found.all.empty()) return completer_->popup()->hide();
   qsizetype longest = 0;
-  for (const Completion& one : found.all) longest = std::max(longest, qt(one.text).size());
+  for (const editing::Completion& one : found.all) longest = std::max(longest, qt(one.text).size());
   auto* rows = new QStandardItemModel(completer_);  // which deletes the former one
-  for (const Completion& one : found.all) {
+  for (const editing::Completion& one : found.all) {
     auto* row = new QStandardItem(qt(one.text).leftJustified(longest + 2) + qt(one.help));
     row->setData(qt(one.text.substr(found.typed)), Qt::UserRole);
     row->setToolTip(qt(one.help));

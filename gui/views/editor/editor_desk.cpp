@@ -8,17 +8,17 @@
 #include <QStackedWidget>
 #include <QTimer>
 
-#include "editing/branch_scenario.h"
-#include "editing/knob_values.h"
+#include "base/text/quoted.h"
 #include "models/qt_text.h"
 #include "models/scenario_version.h"
 #include "models/templates.h"
 #include "models/variant_edit.h"
 #include "presenters/branches.h"
 #include "presenters/explanation.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/migration/migration.h"
 #include "screens/words.h"
-#include "text/quoted.h"
+#include "view/actions/branch_scenario.h"
 #include "views/common/actions.h"
 #include "views/common/command_menu.h"
 #include "views/common/later.h"
@@ -64,11 +64,11 @@ struct WrittenRun {
 // The text that gives the order's run without its seed and overrides.
 WrittenRun writtenInto(QString source, const RunOrder& order) {
   std::string text = source.replace(QLatin1String("\r\n"), QLatin1String("\n")).toStdString();
-  text = withSeed(text, order.seed).value_or(text);
+  text = view::withSeed(text, order.seed).value_or(text);
   QStringList beside;
   for (const QString& change : order.set) {
     const auto [path, value] = path_and_value(change.toStdString());
-    const EditedText edited = withOverride(text, order.variant.toStdString(), path, value);
+    const EditedText edited = view::withOverride(text, order.variant.toStdString(), path, value);
     text = edited.value_or(text);
     if (!edited) beside << change;
   }
@@ -84,7 +84,9 @@ QString sourceOfDocument(RunRoom& room) {
   return file ? qt(migration::editable_text(file->text)) : room.scenarioText();
 }
 
-std::string withFixedSeed(const QString& text) { return withSeed(text.toStdString(), 0).value_or(text.toStdString()); }
+std::string withFixedSeed(const QString& text) {
+  return view::withSeed(text.toStdString(), 0).value_or(text.toStdString());
+}
 
 // Another seed alone is not worth a question.
 bool hasUnsavedEdits(ScenarioEditor* editor) {
@@ -340,7 +342,7 @@ void EditorDesk::onChecked(Document& document) {
   showState();
 }
 
-const SystemBuilder& EditorDesk::system() {
+const builder::SystemBuilder& EditorDesk::system() {
   const ScenarioDraft& draft = editor()->draft();
   const std::string text = draft.text().toStdString(), variant = draft.variant().toStdString();
   if (!system_ || system_->text() != text || system_->variant() != variant)

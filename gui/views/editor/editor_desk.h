@@ -9,10 +9,10 @@
 
 #include <QMessageBox>
 
-#include "builder/system_builder.h"
 #include "models/watched_file.h"
 #include "presenters/child_run.h"
 #include "presenters/draft_backup.h"
+#include "study/builder/system_builder.h"
 
 class QStackedWidget;
 
@@ -62,7 +62,7 @@ class EditorDesk final : public QObject {
   // Of the current document, and null without one. It is made on first use.
   ScenarioEditor* editor();
   // These need a current document. The reference is valid until the text changes.
-  const SystemBuilder& system();
+  const builder::SystemBuilder& system();
   // The text since which only settings have changed.
   std::string baseline();
   // Nothing while the text has errors.
@@ -157,7 +157,7 @@ class EditorDesk final : public QObject {
   std::map<int, Document> documents_;
   int current_ = 0;
   int attached_ = 0;  // the document of the latest room, even after detach()
-  std::optional<SystemBuilder> system_;
+  std::optional<builder::SystemBuilder> system_;
   RunRoom* room_ = nullptr;
   Actions tools_ = {};
   QList<QAction*> all_, ofFile_, ofDocument_;

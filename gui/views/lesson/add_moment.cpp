@@ -11,15 +11,15 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 
-#include "editing/changed_example.h"
+#include "base/output/digest.h"
 #include "models/qt_text.h"
 #include "models/save_file.h"
-#include "output/digest.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
 #include "scenario/migration/migration.h"
 #include "teaching/lesson/highlight.h"
 #include "teaching/lesson/stop_text.h"
+#include "view/comparison/changed_example.h"
 #include "views/common/look.h"
 #include "views/stage/stage.h"
 #include "views/window/run_room.h"
@@ -135,7 +135,7 @@ tl::expected<QString, QString> AddMomentDialog::nameScenario() {
     const auto current = read_scenario_text(name);
     // A lesson edits a changed example as the window does.
     return current && (migration::editable_text(current->text) == head_.source ||
-                       withOriginalSetAside(*current, {head_.variant, head_.overrides}) == head_.source);
+                       view::withOriginalSetAside(*current, {head_.variant, head_.overrides}) == head_.source);
   };
   const QFileInfo own(qt(head_.path));
   if (!QFileInfo::exists(qt(head_.scenario)) && isUnchanged(head_.scenario)) return qt(head_.scenario);

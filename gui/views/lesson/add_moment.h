@@ -3,8 +3,8 @@
 
 #include <QDialog>
 
+#include "base/output/temporary.h"
 #include "models/lesson_edit.h"
-#include "output/temporary.h"
 #include "presenters/child_command.h"
 
 class QCheckBox;

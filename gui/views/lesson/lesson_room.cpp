@@ -11,8 +11,8 @@
 #include <QScreen>
 
 #include "models/qt_text.h"
-#include "presentation/patterns/emblems.h"
 #include "teaching/lesson/catalog.h"
+#include "view/patterns/emblems.h"
 #include "views/common/actions.h"
 #include "views/common/look.h"
 #include "views/common/shape_painter.h"

@@ -5,10 +5,10 @@
 
 #include <QWidget>
 
-#include "presentation/picture.h"
 #include "presenters/lesson_export.h"
 #include "presenters/lesson_script.h"
 #include "teaching/course/catalog.h"
+#include "view/picture.h"
 
 class QMenu;
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <set>
 
-#include "presentation/scene/layout.h"
 #include "presenters/lesson_export.h"
 #include "presenters/lesson_script.h"
+#include "view/scene/layout.h"
 #include "views/lesson/fitted_box.h"
 #include "views/lesson/scene_view.h"
 
@@ -84,7 +84,7 @@ void SceneDeck::chooseLayouts() {
   if (stages.empty()) return;
   const double high = shown_[0]->scene().panel.empty() ? kHeight : kHeightAbovePanel;
   const bool isQuestion = script_.step().type == lesson::StepType::ask;
-  const Vec2 room{(isQuestion ? kWidthBesideForm : kWidth) / static_cast<double>(shown_.size()), high};
+  const view::Vec2 room{(isQuestion ? kWidthBesideForm : kWidth) / static_cast<double>(shown_.size()), high};
   if (stages.size() == 2) {
     const auto layouts =
         scene::paired_layouts(scene::survey_of(stages[0]->reader()), scene::survey_of(stages[1]->reader()), room);

@@ -10,7 +10,7 @@
 
 #include "models/qt_text.h"
 #include "presenters/lesson_export.h"
-#include "run_file/cut_copy.h"
+#include "run/run_file/cut_copy.h"
 #include "views/common/look.h"
 #include "views/lesson/fitted_box.h"
 #include "views/lesson/scene_canvas.h"
@@ -52,7 +52,7 @@ void SceneView::makePanel(const QString& path) {
       !copy)
     throw SqliteError::damage(copy.error());
   panelSession_ = openLessonSession(path.toStdString());
-  panelMarks_ = std::make_unique<Marks>(panelSession_->file());
+  panelMarks_ = std::make_unique<view::Marks>(panelSession_->file());
   SharedAxis::of(*panelSession_).setMarks(panelMarks_.get());
   panel_ = new PanelView(*panelSession_, *kind, this);
   panel_->makePassive();

@@ -53,7 +53,7 @@ class SceneView final : public QWidget {
   bool isAtStop_ = true;
   ScenePace pace_;
   std::unique_ptr<RunSession> panelSession_;
-  std::unique_ptr<Marks> panelMarks_;
+  std::unique_ptr<view::Marks> panelMarks_;
   SceneCanvas* canvas_;
   FittedBox* figures_;
   PanelView* panel_ = nullptr;

@@ -5,12 +5,12 @@
 #include <QPainter>
 #include <QScrollBar>
 
-#include "kit/captions.h"
 #include "models/label_place.h"
 #include "models/qt_text.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
-#include "presentation/cards/phrases.h"
 #include "run/metrics.h"
+#include "view/cards/phrases.h"
 #include "views/common/elided_lines.h"
 #include "views/common/look.h"
 #include "views/common/shape_painter.h"
@@ -23,14 +23,14 @@ namespace {
 constexpr std::size_t kBuckets = 100, kFewerBuckets = 50;
 constexpr std::uint64_t kManyEvents = 500'000;
 
-QString nameOf(const Series& series) {
+QString nameOf(const view::Series& series) {
   QString name = QString::fromStdString(series.metric).replace('_', ' ');
   if (!series.statistic.empty()) name = QString::fromStdString(series.statistic) + " " + name;
   if (series.isRunningTotal) name += QObject::tr(", running total");
   return name;
 }
 
-QString figureOf(const Series& series, std::optional<double> figure) {
+QString figureOf(const view::Series& series, std::optional<double> figure) {
   return QString::fromStdString(figure_text(series.unit, figure));
 }
 
@@ -48,20 +48,20 @@ QColor verdictColor(const std::optional<Verdict>& verdict) {
   return textColourOf(*verdict == Verdict::held ? picture::Ink::good : picture::Ink::refusing);
 }
 
-std::string fullNameOf(const Series& series) {
+std::string fullNameOf(const view::Series& series) {
   return (series.statistic.empty() ? "" : series.statistic + " ") + series.metric +
          (series.of.empty() ? "" : " of " + series.of);
 }
 
 // Gives both the same rows in the order of `own`. A row that one run lacks has no values there.
-void alignRows(SeriesTable& own, SeriesTable& other) {
-  const auto blank = [](Series series) {
+void alignRows(view::SeriesTable& own, view::SeriesTable& other) {
+  const auto blank = [](view::Series series) {
     std::ranges::fill(series.values, series.whole = std::nullopt);
     return series;
   };
-  const auto key = [](const Series& series) { return std::pair(fullNameOf(series), series.isRunningTotal); };
-  std::vector<Series> rest = std::exchange(other.series, {});
-  for (const Series& series : own.series) {
+  const auto key = [](const view::Series& series) { return std::pair(fullNameOf(series), series.isRunningTotal); };
+  std::vector<view::Series> rest = std::exchange(other.series, {});
+  for (const view::Series& series : own.series) {
     const auto same = std::ranges::find(rest, key(series), key);
     other.series.push_back(same == rest.end() ? blank(series) : *same);
     if (same != rest.end()) rest.erase(same);
@@ -111,15 +111,15 @@ void ChartsView::compute() {
   };
   job_.start(
       [path = session().file().path(), other = otherPath_, buckets, progress] {
-        return std::pair(readSeries(path, buckets, progress),
-                         other.empty() ? SeriesTable() : readSeries(other, buckets, progress));
+        return std::pair(view::readSeries(path, buckets, progress),
+                         other.empty() ? view::SeriesTable() : view::readSeries(other, buckets, progress));
       },
       [this](auto read) {
         auto& [own, other] = read;
         if (!own || !other) return showState(qt((own ? other : own).error()));
         other_ = *std::move(other);
         if (!otherPath_.empty()) alignRows(*own, other_);
-        table_ = std::make_shared<const SeriesTable>(*std::move(own));
+        table_ = std::make_shared<const view::SeriesTable>(*std::move(own));
         showState({});
         scrollToFirstOf(wanted_);
         followRun();
@@ -130,13 +130,13 @@ void ChartsView::scrollToFirstOf(std::vector<std::string> names) {
   wanted_ = std::move(names);
   if (table_ == nullptr) return;
   for (const std::string& name : wanted_) {
-    const std::vector<Series>& rows = table_->series;
+    const std::vector<view::Series>& rows = table_->series;
     auto row = std::ranges::find(rows, name, fullNameOf);
-    if (const auto bound = std::ranges::find(table_->bounds, name, &ExpectedBound::claim);
+    if (const auto bound = std::ranges::find(table_->bounds, name, &view::ExpectedBound::claim);
         bound != table_->bounds.end()) {
       row = rows.begin() + static_cast<std::ptrdiff_t>(bound->series);
       // A run without this expectation has the metric only in its summary, whose rows come first.
-      const auto isAlike = [&bounded = *row](const Series& one) {
+      const auto isAlike = [&bounded = *row](const view::Series& one) {
         return one.metric == bounded.metric && one.statistic == bounded.statistic &&
                (bounded.of.empty() || one.of == bounded.of);
       };
@@ -163,12 +163,12 @@ int ChartsView::contentHeight() const {
   return table_ == nullptr ? 0 : static_cast<int>(rowHeight() * static_cast<double>(table_->series.size()));
 }
 
-ChartsView::Scale ChartsView::scaleOf(std::size_t at, const TimelineAxis& axis) const {
-  const Series& series = table_->series[at];
+ChartsView::Scale ChartsView::scaleOf(std::size_t at, const view::TimelineAxis& axis) const {
+  const view::Series& series = table_->series[at];
   double most = 0;
   for (const auto& value : series.values) most = std::max(most, value.value_or(0));
   if (!other_.series.empty()) most = std::max(most, std::ranges::max(other_.series[at].values).value_or(0));
-  for (const ExpectedBound& bound : table_->bounds)
+  for (const view::ExpectedBound& bound : table_->bounds)
     if (bound.series == at && bound.bound) most = std::max(most, *bound.bound);
   Scale scale_of;
   scale_of.most = series.unit == MetricUnit::percent ? std::max(1.0, most) : most > 0 ? most : 1;
@@ -177,9 +177,9 @@ ChartsView::Scale ChartsView::scaleOf(std::size_t at, const TimelineAxis& axis) 
   return scale_of;
 }
 
-void ChartsView::paintBounds(QPainter& painter, const TimelineAxis& axis, std::size_t at, const Scale& scale_of) const {
+void ChartsView::paintBounds(QPainter& painter, const view::TimelineAxis& axis, std::size_t at, const Scale& scale_of) const {
   const double s = scale();
-  for (const ExpectedBound& bound : table_->bounds) {
+  for (const view::ExpectedBound& bound : table_->bounds) {
     if (bound.series != at) continue;
     const double from = std::max(0.0, axis.xOf(bound.from));
     const double to = std::min(axis.width(), axis.xOf(bound.to));
@@ -193,14 +193,14 @@ void ChartsView::paintBounds(QPainter& painter, const TimelineAxis& axis, std::s
   }
 }
 
-void ChartsView::paintFigures(QPainter& painter, const TimelineAxis& axis, std::size_t at,
+void ChartsView::paintFigures(QPainter& painter, const view::TimelineAxis& axis, std::size_t at,
                               const Scale& scale_of) const {
   const Look& look = Look::instance();
   const double s = scale();
   const double playhead = axis.xOf(session().time());
   std::vector<Stretch> taken{{playhead - 4 * s, playhead + 4 * s}};
   painter.setFont(look.words(11));
-  for (const ExpectedBound& bound : table_->bounds) {
+  for (const view::ExpectedBound& bound : table_->bounds) {
     if (bound.series != at || session().isCovered()) continue;
     const double from = std::max(0.0, axis.xOf(bound.from));
     if (axis.xOf(bound.to) <= 0 || from >= axis.width()) continue;
@@ -224,7 +224,7 @@ void ChartsView::paintFigures(QPainter& painter, const TimelineAxis& axis, std::
 }
 
 // Buckets without a sample, as when all requests hang, are gaps.
-QList<QPolygonF> ChartsView::piecesOf(const SeriesTable& table, std::size_t at, const TimelineAxis& axis,
+QList<QPolygonF> ChartsView::piecesOf(const view::SeriesTable& table, std::size_t at, const view::TimelineAxis& axis,
                                       const Scale& scale_of) {
   const auto& values = table.series[at].values;
   const auto left = [&](std::size_t i) { return std::clamp(axis.xOf(table.startOf(i)), 0.0, axis.width()); };
@@ -257,7 +257,7 @@ void ChartsView::paintLine(QPainter& painter, const QList<QPolygonF>& pieces, co
   }
 }
 
-void ChartsView::paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
+void ChartsView::paintContent(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) {
   const Look& look = Look::instance();
   if (!state_.isEmpty()) {
     painter.setFont(look.words(13));
@@ -277,7 +277,7 @@ void ChartsView::paintContent(QPainter& painter, const TimelineAxis& axis, const
   }
 }
 
-void ChartsView::paintMoment(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
+void ChartsView::paintMoment(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) {
   if (table_ == nullptr) return;
   const double s = scale();
   for (std::size_t i = 0; i < table_->series.size(); ++i) {
@@ -287,7 +287,7 @@ void ChartsView::paintMoment(QPainter& painter, const TimelineAxis& axis, const 
   }
 }
 
-void ChartsView::paintOnTop(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
+void ChartsView::paintOnTop(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) {
   if (table_ == nullptr || !otherPath_.empty()) return;
   const Look& look = Look::instance();
   const double s = scale();
@@ -296,7 +296,7 @@ void ChartsView::paintOnTop(QPainter& painter, const TimelineAxis& axis, const Q
     const Scale scale_of = scaleOf(i, axis);
     if (scale_of.plot.bottom() < visible.top() || scale_of.plot.top() > visible.bottom()) continue;
     painter.setFont(look.words(11));
-    const Series& series = table_->series[i];
+    const view::Series& series = table_->series[i];
     if (!series.values[bucket]) continue;
     const QString text = qt(short_figure(series.unit, series.values[bucket].value_or(0)));
     const double width = painter.fontMetrics().horizontalAdvance(text) + 14 * s;
@@ -318,7 +318,7 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
   if (table_ == nullptr) return;
   const double s = scale();
   for (std::size_t i = 0; i < table_->series.size(); ++i) {
-    const Series& series = table_->series[i];
+    const view::Series& series = table_->series[i];
     const QRectF where(12 * s, static_cast<double>(i) * rowHeight() + 8 * s, visible.width() - 16 * s,
                        rowHeight() - 8 * s);
     if (!where.intersects(visible)) continue;
@@ -339,7 +339,7 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
                       : subject,
           look.quietInk());
     if (!other_.series.empty()) {
-      const auto wholeOf = [](const Series& one) { return one.whole ? figureOf(one, one.whole) : tr("no data"); };
+      const auto wholeOf = [](const view::Series& one) { return one.whole ? figureOf(one, one.whole) : tr("no data"); };
       write("╌╌ " + wholeOf(other_.series[i]), look.quietInk());
       write("━━ " + wholeOf(series), look.of(Tone::serving));
     } else if (!session().isCovered()) {
@@ -353,7 +353,7 @@ TimeView::Hit ChartsView::hitAt(const QPointF& at) {
   if (table_ == nullptr || at.y() < 0) return {};
   const auto row = static_cast<std::size_t>(at.y() / rowHeight());
   if (row >= table_->series.size()) return {};
-  const Series& series = table_->series[row];
+  const view::Series& series = table_->series[row];
   if (at.x() < 0) {
     const Metric* metric = find_metric(series.metric);
     return {{}, {}, nameOf(series) + ":\n" + (metric == nullptr ? QString() : qt(metric->help))};
@@ -362,7 +362,7 @@ TimeView::Hit ChartsView::hitAt(const QPointF& at) {
   const QString figure = figureOf(series, series.values[bucket]), until = timeText(table_->startOf(bucket + 1));
   QString text = series.isRunningTotal ? tr("by %1: %2").arg(until, figure)
                                        : tr("%1 to %2: %3").arg(timeText(table_->startOf(bucket)), until, figure);
-  for (const ExpectedBound& bound : table_->bounds)
+  for (const view::ExpectedBound& bound : table_->bounds)
     if (bound.series == row)
       text += "\n" + verdictSign(bound.verdict) + " " + QString::fromStdString(bound.claim + ": " + bound.figure);
   return {{}, {}, text};
@@ -372,13 +372,13 @@ QString ChartsView::textEquivalent() const {
   if (table_ == nullptr) return state_;
   const std::size_t bucket = table_->bucketAt(session().time());
   QString said;
-  for (const Series& series : table_->series)
+  for (const view::Series& series : table_->series)
     said += nameOf(series) +
             (series.of.empty() ? QString() : " " + tr("of %1").arg(QString::fromStdString(series.of))) +
             (series.isRunningTotal ? tr(": now %1, total %2") : tr(": now %1, overall %2"))
                 .arg(figureOf(series, series.values[bucket]), figureOf(series, series.whole)) +
             "\n";
-  for (const ExpectedBound& bound : table_->bounds)
+  for (const view::ExpectedBound& bound : table_->bounds)
     said += QString::fromStdString(bound.claim + ": " +
                                    std::string(bound.verdict ? verdict_text(*bound.verdict) : "not yet decided") +
                                    ", " + bound.figure) +

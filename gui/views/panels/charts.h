@@ -4,7 +4,7 @@
 #include <QPainterPath>
 
 #include "models/job.h"
-#include "presentation/series.h"
+#include "view/series.h"
 #include "views/common/time_view.h"
 
 namespace orrery::gui {
@@ -25,9 +25,9 @@ class ChartsView final : public TimeView {
 
  protected:
   int contentHeight() const override;
-  void paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
-  void paintMoment(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
-  void paintOnTop(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
+  void paintContent(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
+  void paintMoment(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
+  void paintOnTop(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
   void paintGutter(QPainter& painter, const QRect& visible) override;
   Hit hitAt(const QPointF& at) override;
   void showEvent(QShowEvent* event) override;
@@ -39,11 +39,11 @@ class ChartsView final : public TimeView {
     double yOf(double value) const { return plot.bottom() - (value - least) / (most - least) * plot.height(); }
   };
   double rowHeight() const;
-  Scale scaleOf(std::size_t series, const TimelineAxis& axis) const;
-  void paintBounds(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
+  Scale scaleOf(std::size_t series, const view::TimelineAxis& axis) const;
+  void paintBounds(QPainter& painter, const view::TimelineAxis& axis, std::size_t series, const Scale& scale) const;
   // The figures of the expectations and of the scale, out of the playhead's way.
-  void paintFigures(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
-  static QList<QPolygonF> piecesOf(const SeriesTable& table, std::size_t series, const TimelineAxis& axis,
+  void paintFigures(QPainter& painter, const view::TimelineAxis& axis, std::size_t series, const Scale& scale) const;
+  static QList<QPolygonF> piecesOf(const view::SeriesTable& table, std::size_t series, const view::TimelineAxis& axis,
                                    const Scale& scale);
   void paintLine(QPainter& painter, const QList<QPolygonF>& pieces, const Scale& scale, bool isOther) const;
   void followRun();
@@ -51,9 +51,9 @@ class ChartsView final : public TimeView {
   void showState(const QString& text);
 
   Job job_;
-  std::shared_ptr<const SeriesTable> table_;
+  std::shared_ptr<const view::SeriesTable> table_;
   std::string otherPath_;
-  SeriesTable other_;  // empty, or with the same rows as table_
+  view::SeriesTable other_;  // empty, or with the same rows as table_
   std::vector<std::string> wanted_;
   RecordId computed_{};  // how far the run was
   QString state_;        // what is said in place of charts

@@ -13,7 +13,7 @@
 #include <QVBoxLayout>
 
 #include "models/qt_text.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 #include "views/common/local_commands.h"
 #include "views/common/long_table.h"
 #include "views/common/look.h"

@@ -10,7 +10,7 @@
 #include <QTreeView>
 #include <QVBoxLayout>
 
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 #include "views/common/elided_lines.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"

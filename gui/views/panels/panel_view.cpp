@@ -63,7 +63,7 @@ PanelView::PanelView(RunSession& session, const picture::PanelKind& kind, QWidge
 }
 
 picture::Viewport PanelView::sourceViewport() const {
-  const TimelineAxis shown = axis();
+  const view::TimelineAxis shown = axis();
   return {shown.span().from, shown.span().to(), shown.width() / scale(),
           (viewport()->height() - rulerHeight() - 1) / scale(), session().seenUntil()};
 }
@@ -118,7 +118,7 @@ void PanelView::clicked(const Hit& hit) {
   const auto focus = source_->focus();
   if (!focus || focus == before) return;
   if (!spanBefore_) spanBefore_ = sharedAxis().span();
-  sharedAxis().show(around(focus->first, focus->second, session().file().info().end));
+  sharedAxis().show(view::around(focus->first, focus->second, session().file().info().end));
   verticalScrollBar()->setValue(0);
 }
 
@@ -246,7 +246,7 @@ void PanelView::wheelEvent(QWheelEvent* event) {
     QAbstractScrollArea::wheelEvent(event);  // NOLINT(bugprone-parent-virtual-call)
 }
 
-void PanelView::paintContent(QPainter& painter, const TimelineAxis& /*axis*/, const QRect& visible) {
+void PanelView::paintContent(QPainter& painter, const view::TimelineAxis& /*axis*/, const QRect& visible) {
   lanes_.paintShapes(painter, visible);
 }
 
@@ -258,7 +258,7 @@ void PanelView::paintDetailsGround(QPainter& painter, const QRect& visible) cons
   painter.fillRect(QRectF(0, top, visible.width(), 1), Look::instance().hairline());
 }
 
-void PanelView::paintMoment(QPainter& painter, const TimelineAxis& /*axis*/, const QRect& visible) {
+void PanelView::paintMoment(QPainter& painter, const view::TimelineAxis& /*axis*/, const QRect& visible) {
   const auto isSelected = [this](RecordId event) {
     return session().selectedEvent() == event || session().isInChain(event);
   };
@@ -270,7 +270,7 @@ void PanelView::paintMoment(QPainter& painter, const TimelineAxis& /*axis*/, con
   details_.paintTexts(painter, visible, visible.width(), std::nullopt);
 }
 
-void PanelView::paintOnTop(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
+void PanelView::paintOnTop(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) {
   const double seen = session().isCovered() ? std::max(0.0, axis.xOf(session().seenUntil())) : axis.width();
   lanes_.paintTexts(painter, visible, seen, axis.xOf(session().time()));
   lanes_.paintCaptions(painter, visible, captions_, [&](double width) { return besidePlayhead(axis, width); });

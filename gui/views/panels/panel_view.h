@@ -27,9 +27,9 @@ class PanelView final : public TimeView {
  protected:
   int contentHeight() const override { return static_cast<int>(details_.bottom()); }
   double axisBottom() const override { return details_.lanes().empty() ? 1e9 : lanes_.bottom(); }
-  void paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
-  void paintMoment(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
-  void paintOnTop(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
+  void paintContent(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
+  void paintMoment(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
+  void paintOnTop(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
   void paintGutter(QPainter& painter, const QRect& visible) override;
   void paintGutterMoment(QPainter& painter, const QRect& visible) override;
   Hit hitAt(const QPointF& at) override;
@@ -66,9 +66,9 @@ class PanelView final : public TimeView {
   std::vector<RecordId> marked_;
   std::vector<std::string> captions_;
   bool areLanesStale_ = true, isMomentStale_ = true, isRefreshing_ = false;
-  Instant lanesSeen_;                   // the Viewport::seen of lanes_
-  QTimer uncovering_;                   // limits how often the lanes follow the cover
-  std::optional<TimeSpan> spanBefore_;  // the axis is zoomed to the selection
+  Instant lanesSeen_;                         // the Viewport::seen of lanes_
+  QTimer uncovering_;                         // limits how often the lanes follow the cover
+  std::optional<view::TimeSpan> spanBefore_;  // the axis is zoomed to the selection
   QWidget* header_;
   ElidedLabel* headlines_[2];
   std::vector<QToolButton*> buttons_;  // the first is in the ruler's corner, the others are in the header

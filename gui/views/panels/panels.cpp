@@ -5,7 +5,7 @@
 #include <QLabel>
 
 #include "models/qt_text.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 #include "views/panels/chapters.h"
 #include "views/panels/charts.h"
 #include "views/panels/inspector.h"

@@ -7,10 +7,10 @@
 
 #include "models/qt_text.h"
 #include "patterns/registry.h"
-#include "presentation/run_scenario.h"
+#include "run/run_file/instances.h"
+#include "run/run_file/looks.h"
 #include "run/state_text.h"
-#include "run_file/instances.h"
-#include "run_file/looks.h"
+#include "view/run_scenario.h"
 #include "views/common/glyphs.h"
 
 namespace orrery::gui {
@@ -101,13 +101,13 @@ SpaceTimeView::SpaceTimeView(RunSession& session, QWidget* parent)
   model_.setHidden(hiddenByScenario_);
   rebuildRows();
   readOnGrowth([this] {
-    for (Ribbons& states : states_) states.update();
+    for (view::Ribbons& states : states_) states.update();
     outages_.update();
     model_.forget();
     rebuildRows();
   });
   addCommand(tr("Toggle hidden nodes and messages"), QKeySequence(Qt::Key_H), [this] {
-    model_.setHidden(model_.hidden().empty() ? hiddenByScenario_ : Hidden());
+    model_.setHidden(model_.hidden().empty() ? hiddenByScenario_ : view::Hidden());
     rebuildRows();
     invalidate();
   });
@@ -190,14 +190,14 @@ void SpaceTimeView::paintGutter(QPainter& painter, const QRect& visible) {
   painter.drawLine(strip.topLeft(), strip.topRight());
 }
 
-const std::vector<RibbonPiece>& SpaceTimeView::statesOf(NodeId node) const {
-  static const std::vector<RibbonPiece> kNone;
+const std::vector<view::RibbonPiece>& SpaceTimeView::statesOf(NodeId node) const {
+  static const std::vector<view::RibbonPiece> kNone;
   const auto shown =
-      std::find_if(states_.begin(), states_.end(), [&](const Ribbons& states) { return !states.of(node).empty(); });
+      std::find_if(states_.begin(), states_.end(), [&](const view::Ribbons& states) { return !states.of(node).empty(); });
   return shown == states_.end() ? kNone : shown->of(node);
 }
 
-void SpaceTimeView::paintGroup(QPainter& painter, const TimelineAxis& axis, double y) const {
+void SpaceTimeView::paintGroup(QPainter& painter, const view::TimelineAxis& axis, double y) const {
   const Look& look = Look::instance();
   const double end = std::min(axis.width() + 10, axis.xOf(session().reached()));
   painter.setPen(QPen(look.quietInk(), 1.5 * scale()));
@@ -206,7 +206,7 @@ void SpaceTimeView::paintGroup(QPainter& painter, const TimelineAxis& axis, doub
                      QPointF(end, y + off * scale()));
 }
 
-void SpaceTimeView::paintLifeline(QPainter& painter, const TimelineAxis& axis, NodeId node, double y) const {
+void SpaceTimeView::paintLifeline(QPainter& painter, const view::TimelineAxis& axis, NodeId node, double y) const {
   const Look& look = Look::instance();
   const double s = scale();
   const auto x = [&](Instant time) { return std::clamp(axis.xOf(time), -10.0, axis.width() + 10); };
@@ -218,7 +218,7 @@ void SpaceTimeView::paintLifeline(QPainter& painter, const TimelineAxis& axis, N
   clear(x(Instant::start()), end, 2 * s);
   painter.setPen(QPen(look.hairline().darker(look.isDark() ? 80 : 115), 1.5 * s));
   painter.drawLine(QPointF(x(Instant::start()), y), QPointF(end, y));
-  for (const RibbonPiece& piece : piecesBetween(statesOf(node), axis.span().from, axis.span().to())) {
+  for (const view::RibbonPiece& piece : view::piecesBetween(statesOf(node), axis.span().from, axis.span().to())) {
     const Standing standing = piece.standing;
     const double half = (standing == Standing::in_charge ? 4.5 : standing == Standing::serving ? 1.5 : 3.5) * s;
     const double from = x(piece.from);
@@ -226,18 +226,18 @@ void SpaceTimeView::paintLifeline(QPainter& painter, const TimelineAxis& axis, N
     clear(from, to, half + s);
     painter.fillRect(QRectF(from, y - half, std::max(1.0, to - from), 2 * half), look.of(standing));
   }
-  for (const Outage& outage : outages_.of(node)) {
+  for (const view::Outage& outage : outages_.of(node)) {
     if (outage.to < axis.span().from || axis.span().to() < outage.from) continue;
     const double from = x(outage.from);
     const double to = std::min(x(outage.to), end);
     drawOutage(painter, QRectF(from, y - 5 * s, std::max(1.0, to - from), 10 * s), outage.kind);
-    if (outage.kind != Outage::Kind::down || !axis.span().contains(outage.from)) continue;
+    if (outage.kind != view::Outage::Kind::down || !axis.span().contains(outage.from)) continue;
     painter.setPen(QPen(look.of(Tone::failing), 2 * s));
     drawCross(painter, QPointF(from, y), 5 * s);
   }
 }
 
-void SpaceTimeView::paintDensity(QPainter& painter, const TimelineAxis& axis, const Density& density) const {
+void SpaceTimeView::paintDensity(QPainter& painter, const view::TimelineAxis& axis, const Density& density) const {
   const double wide = axis.width() / static_cast<double>(density.columns);
   constexpr std::size_t kSmoothed = 6;  // columns
   const double half = rowHeight() * 0.42;
@@ -273,7 +273,7 @@ void SpaceTimeView::paintDensity(QPainter& painter, const TimelineAxis& axis, co
   painter.restore();
 }
 
-void SpaceTimeView::paintArrow(QPainter& painter, const TimelineAxis& axis, const Arrow& arrow, bool isQuiet) const {
+void SpaceTimeView::paintArrow(QPainter& painter, const view::TimelineAxis& axis, const Arrow& arrow, bool isQuiet) const {
   const auto from = yOf(arrow.from);
   const auto to = yOf(arrow.to);
   if (!from || !to) return;
@@ -281,7 +281,7 @@ void SpaceTimeView::paintArrow(QPainter& painter, const TimelineAxis& axis, cons
             session().selectedEvent() == arrow.ends, isQuiet);
 }
 
-void SpaceTimeView::paintMark(QPainter& painter, const TimelineAxis& axis, const EventMark& mark) const {
+void SpaceTimeView::paintMark(QPainter& painter, const view::TimelineAxis& axis, const EventMark& mark) const {
   const auto y = yOf(mark.node);
   if (!y) return;
   const double s = scale();
@@ -307,7 +307,7 @@ void SpaceTimeView::paintMark(QPainter& painter, const TimelineAxis& axis, const
   painter.drawEllipse(at, 4.5 * s, 4.5 * s);
 }
 
-void SpaceTimeView::paintChain(QPainter& painter, const TimelineAxis& axis) const {
+void SpaceTimeView::paintChain(QPainter& painter, const view::TimelineAxis& axis) const {
   const auto& causes = session().chain().causes;
   if (causes.empty()) return;
   const double s = scale();
@@ -334,7 +334,7 @@ void SpaceTimeView::paintChain(QPainter& painter, const TimelineAxis& axis) cons
   }
 }
 
-void SpaceTimeView::paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
+void SpaceTimeView::paintContent(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) {
   const SpaceTimePicture& picture = model_.between(axis.span());
   const double margin = rowHeight();
   if (picture.isGathered) paintDensity(painter, axis, picture.density);
@@ -349,7 +349,7 @@ void SpaceTimeView::paintContent(QPainter& painter, const TimelineAxis& axis, co
   paintChain(painter, axis);
 }
 
-void SpaceTimeView::paintMoment(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
+void SpaceTimeView::paintMoment(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) {
   const Look& look = Look::instance();
   const QRectF strip(0, axisBottom(), visible.width(), stripHeight());
   painter.fillRect(strip, look.ground());
@@ -366,7 +366,7 @@ void SpaceTimeView::paintMoment(QPainter& painter, const TimelineAxis& axis, con
 }
 
 TimeView::Hit SpaceTimeView::arrowOrMarkAt(const QPointF& at) {
-  const TimelineAxis shown = axis();
+  const view::TimelineAxis shown = axis();
   const SpaceTimePicture& picture = model_.between(shown.span());
   Hit hit;
   double best = kNear * scale();
@@ -414,7 +414,7 @@ TimeView::Hit SpaceTimeView::hitAt(const QPointF& at) {
 }
 
 QString SpaceTimeView::textEquivalent() const {
-  const TimelineAxis shown = axis();
+  const view::TimelineAxis shown = axis();
   const SpaceTimePicture& picture = model_.between(shown.span());
   QString said = tr("From %1 to %2").arg(timeText(shown.span().from), timeText(shown.span().to()));
   if (picture.isGathered) {
@@ -431,7 +431,7 @@ QString SpaceTimeView::textEquivalent() const {
     }
     const NodeId node = row.nodes.front();
     const auto& state = session().frame().state.nodes[index(node)];
-    const RibbonPiece* piece = pieceAt(statesOf(node), session().time());
+    const view::RibbonPiece* piece = view::pieceAt(statesOf(node), session().time());
     const std::string is = state.vacant       ? "no instance"
                            : !state.up        ? "down"
                            : state.paused     ? "paused"

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "models/space_time.h"
-#include "presentation/ribbon.h"
+#include "view/ribbon.h"
 #include "views/common/time_view.h"
 
 namespace orrery::gui {
@@ -18,8 +18,8 @@ class SpaceTimeView final : public TimeView {
 
  protected:
   int contentHeight() const override;
-  void paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
-  void paintMoment(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
+  void paintContent(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
+  void paintMoment(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
   void paintGutter(QPainter& painter, const QRect& visible) override;
   double axisBottom() const override;
   Hit hitAt(const QPointF& at) override;
@@ -38,20 +38,20 @@ class SpaceTimeView final : public TimeView {
   };
   void rebuildRows();
   // Of the first of those fields that the node shows; empty where it shows none.
-  const std::vector<RibbonPiece>& statesOf(NodeId node) const;
-  void paintLifeline(QPainter& painter, const TimelineAxis& axis, NodeId node, double y) const;
-  void paintGroup(QPainter& painter, const TimelineAxis& axis, double y) const;
-  void paintDensity(QPainter& painter, const TimelineAxis& axis, const Density& density) const;
-  void paintArrow(QPainter& painter, const TimelineAxis& axis, const Arrow& arrow, bool isQuiet) const;
-  void paintMark(QPainter& painter, const TimelineAxis& axis, const EventMark& mark) const;
+  const std::vector<view::RibbonPiece>& statesOf(NodeId node) const;
+  void paintLifeline(QPainter& painter, const view::TimelineAxis& axis, NodeId node, double y) const;
+  void paintGroup(QPainter& painter, const view::TimelineAxis& axis, double y) const;
+  void paintDensity(QPainter& painter, const view::TimelineAxis& axis, const Density& density) const;
+  void paintArrow(QPainter& painter, const view::TimelineAxis& axis, const Arrow& arrow, bool isQuiet) const;
+  void paintMark(QPainter& painter, const view::TimelineAxis& axis, const EventMark& mark) const;
   // The causes that were asked for, as one line from the first to the last.
-  void paintChain(QPainter& painter, const TimelineAxis& axis) const;
+  void paintChain(QPainter& painter, const view::TimelineAxis& axis) const;
   Hit arrowOrMarkAt(const QPointF& at);
 
   mutable SpaceTime model_;      // what it has read is a cache
-  std::vector<Ribbons> states_;  // of the fields with words
-  Outages outages_;
-  Hidden hiddenByScenario_;
+  std::vector<view::Ribbons> states_;  // of the fields with words
+  view::Outages outages_;
+  view::Hidden hiddenByScenario_;
   bool showsTimers_ = false;
   bool gathersGroups_ = true;
   std::vector<Row> rows_;

@@ -5,11 +5,11 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
-#include "editing/changed_example.h"
-#include "editing/knob_values.h"
 #include "models/qt_text.h"
 #include "presenters/run_session.h"
+#include "scenario/editing/knob_values.h"
 #include "screens/words.h"
+#include "view/comparison/changed_example.h"
 #include "views/common/knob_form.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
@@ -57,7 +57,7 @@ StoryPanel::StoryPanel(const run_file::Head& head, QAction* play, QWidget* paren
   name_ = addParagraph(column, {}, 12);
   name_->hide();
   name_->setForegroundRole(QPalette::PlaceholderText);
-  if (!head.overrides.empty() || hasOriginalSetAside(head.source))
+  if (!head.overrides.empty() || view::hasOriginalSetAside(head.source))
     addParagraph(column, tr("Changed run: the story describes the original."), 12, QFont::DemiBold);
   const QString story = qt(head.story).simplified().toHtmlEscaped();
   addParagraph(column, QStringLiteral("<p style='line-height:125%'>") + story, 14)->setTextFormat(Qt::RichText);
@@ -78,7 +78,7 @@ SettingsPanel::SettingsPanel(const run_file::Head& head, const std::vector<Knob>
   setAccessibleName(tr("Settings"));
   addParagraph(*column_, tr("Settings"), 15, QFont::DemiBold);
   addParagraph(*column_, tr("Each change reruns the scenario."), 13)->setForegroundRole(QPalette::PlaceholderText);
-  if (const auto values = knobValues(head.source, knobs, head.variant, head.overrides); values && !knobs.empty()) {
+  if (const auto values = editing::knobValues(head.source, knobs, head.variant, head.overrides); values && !knobs.empty()) {
     auto* form = new KnobForm(tr("reruns the scenario"), this);
     form->setKnobs(*values);
     connect(form, &KnobForm::turned, this, &SettingsPanel::want);

@@ -6,8 +6,8 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 
-#include "editing/stepped_value.h"
 #include "models/qt_text.h"
+#include "scenario/editing/stepped_value.h"
 #include "views/common/pill.h"
 #include "views/common/setting_editor.h"
 #include "views/common/text_blocks.h"
@@ -45,7 +45,7 @@ class DrawnField final : public DrawnPart {
  public:
   DrawnField(const screens::Part& part, QWidget& parent, const PartActions& actions)
       : DrawnPart(part, new QWidget(&parent)),
-        field_(part.field.value_or(SettingField())),
+        field_(part.field.value_or(editing::SettingField())),
         enter_([enter = actions.enter, id = qt(part.id)](const std::string& value, bool insists) {
           enter(id, value, insists);
         }),
@@ -76,14 +76,14 @@ class DrawnField final : public DrawnPart {
   }
 
   void update(const screens::Part& part) override {
-    const std::string before = std::exchange(field_, part.field.value_or(SettingField())).value;
+    const std::string before = std::exchange(field_, part.field.value_or(editing::SettingField())).value;
     label_->setText(qt(part.text));
     label_->setToolTip(Qt::convertFromPlainText(qt(part.tip), Qt::WhiteSpaceNormal));
     const QLineEdit* line = lineOfEditor(control_);
     const bool isBeingTyped = line != nullptr && line->isModified() && before == field_.value;
     if (!isBeingTyped && enteredIn(control_) != field_.value) showInEditor(control_, field_);
     int start = 0;
-    for (Pill* stepper : steppers_) stepper->setVisible(!steppedValue(field_, 1, start).empty());
+    for (Pill* stepper : steppers_) stepper->setVisible(!editing::steppedValue(field_, 1, start).empty());
     parts_.update(part.parts);
   }
 
@@ -118,17 +118,17 @@ class DrawnField final : public DrawnPart {
   // The cursor chooses among several numbers of one value.
   void step(int direction) {
     QLineEdit* line = lineOfEditor(control_);
-    SettingField stepped = field_;
+    editing::SettingField stepped = field_;
     stepped.value = enteredIn(control_);
     int at = line == nullptr || line->hasSelectedText() ? 0 : line->cursorPosition();
-    stepped.value = steppedValue(stepped, direction, at);
+    stepped.value = editing::steppedValue(stepped, direction, at);
     if (stepped.value.empty()) return;
     showInEditor(control_, stepped);
     if (line != nullptr) line->setCursorPosition(at);
     enter_(stepped.value, false);
   }
 
-  SettingField field_;
+  editing::SettingField field_;
   std::function<void(const std::string& value, bool insists)> enter_;
   QLabel* label_;
   QWidget *control_, *below_;

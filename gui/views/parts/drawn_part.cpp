@@ -8,7 +8,7 @@
 #include <QTextDocument>
 #include <QTimer>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "models/qt_text.h"
 #include "views/common/elided_lines.h"
 #include "views/common/flow_layout.h"

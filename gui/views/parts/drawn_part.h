@@ -7,8 +7,8 @@
 
 #include <QWidget>
 
-#include "presentation/picture.h"
 #include "screens/part.h"
+#include "view/picture.h"
 
 namespace orrery::gui {
 

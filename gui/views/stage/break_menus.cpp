@@ -8,16 +8,16 @@
 #include <QLabel>
 #include <QMenu>
 
-#include "core/value_text.h"
-#include "editing/action_time.h"
-#include "editing/admin_commands.h"
+#include "base/core/value_text.h"
 #include "models/qt_text.h"
 #include "patterns/registry.h"
-#include "presentation/run_scenario.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
 #include "run/fault_names.h"
 #include "screens/words.h"
+#include "view/actions/action_time.h"
+#include "view/actions/admin_commands.h"
+#include "view/run_scenario.h"
 #include "views/common/actions.h"
 #include "views/common/command_menu.h"
 #include "views/common/look.h"
@@ -54,18 +54,18 @@ BreakMenus::BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands
   stage.layout()->setSizeConstraint(QLayout::SetNoConstraint);
   stage.layout()->setContentsMargins(24, 0, 24, 0);
   connect(&stage, &Stage::cardWanted, this, &BreakMenus::openCard);
-  connect(&stage, &Stage::lineDrawn, this, [this](const Divider& line, QPoint where) {
+  connect(&stage, &Stage::lineDrawn, this, [this](const view::Divider& line, QPoint where) {
     setCutting(false);
     openForLine(line, where);
   });
 }
 
 std::string BreakMenus::nameOf(NodeId node) const { return std::string(session_.file().node_name(node)); }
-Instant BreakMenus::now() const { return breakTime(session_.file(), session_.frame()); }
+Instant BreakMenus::now() const { return view::breakTime(session_.file(), session_.frame()); }
 
 // The user's choice stays for as long as the choices do.
 void BreakMenus::offerDurationsFor(const std::vector<std::string>& targets) {
-  const Duration usual = usualDuration(session_.file(), targets);
+  const Duration usual = view::usualDuration(session_.file(), targets);
   if (std::exchange(usual_, usual) != usual && duration_) duration_ = usual;
 }
 
@@ -128,7 +128,7 @@ void BreakMenus::fillForNode(ActionCard& card, const picture::Subject& subject) 
   const NodeId node = subject.node;
   offerDurationsFor({nameOf(node)});
   QAction* why = nullptr;
-  if (const auto change = latestChangeOf(node, stage_.marks(), session_.frame())) {
+  if (const auto change = view::latestChangeOf(node, stage_.marks(), session_.frame())) {
     why = card.addAction(tr("&Why?"), this, [this, change] { session_.askWhy(change); });
     why->setToolTip(tr("Show the causes of this node's latest change"));
   }
@@ -140,11 +140,11 @@ void BreakMenus::fillForNode(ActionCard& card, const picture::Subject& subject) 
   for (const scene::Part& part : shown.parts)
     if (part.label.text.find(' ') != std::string::npos) details << qt(part.label.text);
   card.addLine(details.join(QStringLiteral(" · ")), Look::instance().quietInk());
-  for (const FaultSpan* fault : stage_.marks().inForce(session_.event()))
+  for (const view::FaultSpan* fault : stage_.marks().inForce(session_.event()))
     if (std::ranges::count(fault->hit, node) > 0)
       card.addLine(tr("Since %1: %2").arg(qt(to_text(fault->from)), qt(fault->text)), Look::instance().of(Tone::fault));
 
-  QMenu& more = addFaults(card, breaksOf(session_.file(), session_.frame(), node), 4);
+  QMenu& more = addFaults(card, view::breaksOf(session_.file(), session_.frame(), node), 4);
   addLinks(more, node);
   addOthers(more, "crash", nameOf(node));
 
@@ -162,17 +162,17 @@ void BreakMenus::fillForNode(ActionCard& card, const picture::Subject& subject) 
 }
 
 void BreakMenus::fillForLink(ActionCard& card, const picture::Subject& link) {
-  const auto [from, to] = endsOf(session_.file(), link);
+  const auto [from, to] = view::endsOf(session_.file(), link);
   offerDurationsFor({from, to});
   card.addTitle(tr("%1 ↔ %2").arg(qt(from), qt(to)), nullptr);
   const auto shapes = stage_.shapes();
   if (const auto line = std::ranges::find(shapes, link, &picture::Shape::subject); line != shapes.end())
     card.addLine(qt(line->tip), Look::instance().ink());
-  addOthers(addFaults(card, breaksOfLink(from, to), 3), "partition", from + " <-> " + to);
+  addOthers(addFaults(card, view::breaksOfLink(from, to), 3), "partition", from + " <-> " + to);
   addLastRow(card, {link.node, link.peer});
 }
 
-QMenu& BreakMenus::addFaults(ActionCard& card, const std::vector<Break>& all, qsizetype common) {
+QMenu& BreakMenus::addFaults(ActionCard& card, const std::vector<view::Break>& all, qsizetype common) {
   auto* more = new QMenu(tr("More faults"), &card);
   add(*more, all);
   card.addActions(more->actions());
@@ -186,8 +186,8 @@ QMenu& BreakMenus::addFaults(ActionCard& card, const std::vector<Break>& all, qs
 QAction* BreakMenus::makeDurationChooser(ActionCard& card) {
   auto* menu = new QMenu(&card);
   auto* choices = new QActionGroup(menu);
-  for (const std::optional<Duration>& length : durationsAround(usual_)) {
-    const QString text = qt(lastingText(length));
+  for (const std::optional<Duration>& length : view::durationsAround(usual_)) {
+    const QString text = qt(view::lastingText(length));
     QAction* choice = choices->addAction(menu->addAction(text, this, [this, menu, length, text] {
       duration_ = length;
       menu->setTitle(text);
@@ -213,16 +213,16 @@ void BreakMenus::addLastRow(ActionCard& card, const std::vector<NodeId>& nodes) 
   card.addRow(row, ActionCard::Style::filled);
 }
 
-void BreakMenus::openForLine(const Divider& line, QPoint where) {
-  const LayoutInput system = layoutInputOf(session_.file());
-  std::vector<std::optional<Vec2>> places(system.nodes.size());
+void BreakMenus::openForLine(const view::Divider& line, QPoint where) {
+  const view::LayoutInput system = view::layoutInputOf(session_.file());
+  std::vector<std::optional<view::Vec2>> places(system.nodes.size());
   for (std::uint32_t node = 0; node < places.size(); ++node)
     if (const auto place = stage_.placeOf(NodeId{node})) places[node] = {place->center().x(), place->center().y()};
   auto* menu = new QMenu(&room_);
-  if (const auto sides = sidesOfLine(system, places, line)) {
+  if (const auto sides = view::sidesOfLine(system, places, line)) {
     std::vector<std::string> both = sides->left;
     both.insert(both.end(), sides->right.begin(), sides->right.end());
-    add(*menu, breaksOfCut(*sides, usualDuration(session_.file(), both)));
+    add(*menu, view::breaksOfCut(*sides, view::usualDuration(session_.file(), both)));
   } else {
     menu->addAction(tr("All nodes are on one side of the line"))->setEnabled(false);
   }
@@ -248,7 +248,7 @@ void BreakMenus::addLinks(QMenu& menu, NodeId node) {
   }
   if (others.empty()) return;
   QMenu* links = menu.addMenu(tr("&Link to"));
-  for (const std::string& other : others) add(*links->addMenu(qt(other)), breaksOfLink(nameOf(node), other));
+  for (const std::string& other : others) add(*links->addMenu(qt(other)), view::breaksOfLink(nameOf(node), other));
 }
 
 void BreakMenus::addOthers(QMenu& menu, std::string_view likeVerb, const std::string& target) {
@@ -274,23 +274,23 @@ void BreakMenus::addOthers(QMenu& menu, std::string_view likeVerb, const std::st
 }
 
 void BreakMenus::askFault(const FaultVerb& verb, const std::string& target) {
-  std::vector<SettingField> fields{fieldOf({verb.name.text(), ParameterType::text, "", "", verb.help})};
+  std::vector<editing::SettingField> fields{editing::fieldOf({verb.name.text(), ParameterType::text, "", "", verb.help})};
   fields.back().label = "Target";
   fields.back().value = target;
-  for (const Parameter& option : *verb.options) fields.push_back(fieldOf(option));
+  for (const Parameter& option : *verb.options) fields.push_back(editing::fieldOf(option));
   if (verb.lasting) {
-    fields.push_back(fieldOf({"for", ParameterType::duration, "", "", "If empty, the fault lasts until the run ends"}));
+    fields.push_back(editing::fieldOf({"for", ParameterType::duration, "", "", "If empty, the fault lasts until the run ends"}));
     fields.back().label = "Duration";
     if (duration_) fields.back().value = duration_text(*duration_);
   }
-  const auto inject = [this, fields, at = now()](const std::vector<SettingChange>& changes) {
+  const auto inject = [this, fields, at = now()](const std::vector<editing::SettingChange>& changes) {
     std::string fault;
-    for (const SettingField& field : fields) {
-      const auto change = std::ranges::find(changes, field.path, &SettingChange::path);
+    for (const editing::SettingField& field : fields) {
+      const auto change = std::ranges::find(changes, field.path, &editing::SettingChange::path);
       const std::string& value = change != changes.end() ? change->yaml : field.value;
       if (!value.empty()) fault += (fault.empty() ? "" : ", ") + field.path + ": " + value;
     }
-    std::string error = errorOfOverrides(session_.file(), overridesWith(session_.file(), {}, {fault}, at));
+    std::string error = view::errorOfOverrides(session_.file(), view::overridesWith(session_.file(), {}, {fault}, at));
     if (error.empty()) emit wanted({{}, fault, {fault}}, at);
     return error;
   };
@@ -298,12 +298,12 @@ void BreakMenus::askFault(const FaultVerb& verb, const std::string& target) {
   (new SettingsDialog(room_, title, fields, inject))->open();
 }
 
-void BreakMenus::add(QMenu& menu, const std::vector<Break>& all) {
-  for (const Break& one : all) {
+void BreakMenus::add(QMenu& menu, const std::vector<view::Break>& all) {
+  for (const view::Break& one : all) {
     QAction* action = menu.addAction(qt(one.title));
     action->setToolTip(qt(one.faults.front()));
     connect(action, &QAction::triggered, this,
-            [this, one, at = now()] { emit wanted(lastingFor(one, duration_), at); });
+            [this, one, at = now()] { emit wanted(view::lastingFor(one, duration_), at); });
   }
 }
 

@@ -9,9 +9,9 @@
 #include <QPoint>
 #include <QPointer>
 
-#include "editing/breaks.h"
-#include "faults/fault.h"
-#include "presentation/picture.h"
+#include "engine/faults/fault.h"
+#include "view/actions/breaks.h"
+#include "view/picture.h"
 #include "views/stage/action_card.h"
 
 class QAction;
@@ -43,7 +43,7 @@ class BreakMenus final : public QObject {
 
  signals:
   // To be done at the moment shown, which is `at`.
-  void wanted(const orrery::gui::Break& what, orrery::Instant at);
+  void wanted(const orrery::view::Break& what, orrery::Instant at);
   // The settings of the node's group, or of the link between two nodes' groups.
   void editWanted(const orrery::picture::Subject& subject);
 
@@ -55,11 +55,11 @@ class BreakMenus final : public QObject {
   void fillForNode(ActionCard& card, const picture::Subject& subject);
   void fillForLink(ActionCard& card, const picture::Subject& link);
   // The first `common` ones get a button. Returns the menu with the others.
-  QMenu& addFaults(ActionCard& card, const std::vector<Break>& all, qsizetype common);
+  QMenu& addFaults(ActionCard& card, const std::vector<view::Break>& all, qsizetype common);
   QAction* makeDurationChooser(ActionCard& card);
   void addLastRow(ActionCard& card, const std::vector<NodeId>& nodes);
-  void openForLine(const Divider& line, QPoint where);
-  void add(QMenu& menu, const std::vector<Break>& all);
+  void openForLine(const view::Divider& line, QPoint where);
+  void add(QMenu& menu, const std::vector<view::Break>& all);
   void addLinks(QMenu& menu, NodeId node);
   // Offers every fault that takes the same kind of target as `likeVerb`.
   void addOthers(QMenu& menu, std::string_view likeVerb, const std::string& target);

@@ -20,10 +20,10 @@ FollowedRequest::FollowedRequest(RunSession& session) : session_(session), viewe
 std::size_t FollowedRequest::begun() const { return trace().hopsBegun(session_.event(), session_.time()); }
 
 void FollowedRequest::step(int direction) {
-  const std::vector<Hop>& hops = trace().hops;
+  const std::vector<view::Hop>& hops = trace().hops;
   if (hops.empty()) return;
-  const auto later = std::ranges::upper_bound(hops, session_.event(), {}, &Hop::ends);
-  const auto current = std::ranges::lower_bound(hops, session_.event(), {}, &Hop::ends);
+  const auto later = std::ranges::upper_bound(hops, session_.event(), {}, &view::Hop::ends);
+  const auto current = std::ranges::lower_bound(hops, session_.event(), {}, &view::Hop::ends);
   if (direction > 0) return session_.seekEvent((later == hops.end() ? hops.front() : *later).ends);
   session_.seekEvent(current == hops.begin() ? trace().invoked : std::prev(current)->ends);
 }

@@ -4,7 +4,7 @@
 #include <QPainter>
 #include <QString>
 
-#include "presentation/requests/request_viewer.h"
+#include "view/requests/request_viewer.h"
 #include "views/common/shape_painter.h"
 
 namespace orrery::gui {
@@ -18,7 +18,7 @@ class FollowedRequest {
 
   requests::RequestViewer& viewer() { return viewer_; }
   const requests::RequestViewer& viewer() const { return viewer_; }
-  const RequestTrace& trace() const { return viewer_.trace(); }
+  const view::RequestTrace& trace() const { return viewer_.trace(); }
   // Of the hops: how many have begun at the moment shown.
   std::size_t begun() const;
   // Seeks to the end of the next or previous hop; from the last to the first.

@@ -7,21 +7,21 @@
 
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
-#include "run_file/looks.h"
+#include "run/run_file/looks.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {
 
-std::optional<Hop> hopOfMessage(const run_file::RunFile& file, const Record& record) {
+std::optional<view::Hop> hopOfMessage(const run_file::RunFile& file, const Record& record) {
   if (record.kind != RecordKind::delivered && record.kind != RecordKind::dropped) return std::nullopt;
   const auto event = file.event(record.id);
-  return Hop{.ends = record.id,
-             .from = record.peer,
-             .to = record.node,
-             .sent = Instant::nanoseconds(record.a),
-             .arrives = record.time,
-             .hasFailed = record.kind == RecordKind::dropped || (event && run_file::is_refusal(*event)),
-             .text = std::string(file.name(record.name))};
+  return view::Hop{.ends = record.id,
+                   .from = record.peer,
+                   .to = record.node,
+                   .sent = Instant::nanoseconds(record.a),
+                   .arrives = record.time,
+                   .hasFailed = record.kind == RecordKind::dropped || (event && run_file::is_refusal(*event)),
+                   .text = std::string(file.name(record.name))};
 }
 
 ScenePane::ScenePane(RunSession& session, const Playback& playback, std::function<scene::Overlay()> overlay)
@@ -37,9 +37,9 @@ const scene::Content& ScenePane::content() {
   if (moment_ == now) return content_;
   if (std::exchange(isSourceStale_, false)) scene_.refresh();
   content_ = scene_.reader().at(session_.frame());
-  for (const FollowedWait& wait : playback_.waits()) {
+  for (const view::FollowedWait& wait : playback_.waits()) {
     std::vector<scene::Part>& parts = content_.nodes[index(wait.node)].parts;
-    const char* activity = wait.what == FollowedWait::For::disk ? "syncing to disk" : "processing";
+    const char* activity = wait.what == view::FollowedWait::For::disk ? "syncing to disk" : "processing";
     if (parts.empty() || parts.front().label.text != activity)
       parts.insert(parts.begin(), scene::Part{.label = {activity, picture::Ink::text}});
   }

@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "presentation/scene/scene.h"
+#include "view/scene/scene.h"
 #include "views/stage/shape_sprites.h"
 
 namespace orrery::gui {
@@ -13,7 +13,7 @@ class Playback;
 class RunSession;
 
 // Nothing if the Record is not the delivery or loss of a message.
-std::optional<Hop> hopOfMessage(const run_file::RunFile& file, const Record& record);
+std::optional<view::Hop> hopOfMessage(const run_file::RunFile& file, const Record& record);
 
 // Members that read the scene may throw SqliteError.
 class ScenePane {

@@ -7,10 +7,10 @@
 
 #include "models/qt_text.h"
 #include "models/save_file.h"
-#include "presentation/scene/layout.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
+#include "view/scene/layout.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
 
@@ -22,7 +22,7 @@ constexpr double kZoomStep = 1.25;
 
 }  // namespace
 
-Stage::Stage(RunSession& session, const Marks& marks, Playback& playback, const Show& show, QWidget* parent)
+Stage::Stage(RunSession& session, const view::Marks& marks, Playback& playback, const Show& show, QWidget* parent)
     : QWidget(parent),
       session_(session),
       marks_(marks),
@@ -115,7 +115,7 @@ QString Stage::textEquivalent() const {
   // Reading a diagram only fills its cache.
   auto& self = const_cast<Stage&>(*this);
   self.guarded([&] { parts << qt(self.diagrams_.diagram().summary) << qt(self.pane_.diagram().summary); });
-  for (const FaultSpan* fault : marks_.inForce(session_.event())) parts << tr("Active fault: %1.").arg(qt(fault->text));
+  for (const view::FaultSpan* fault : marks_.inForce(session_.event())) parts << tr("Active fault: %1.").arg(qt(fault->text));
   if (followed_ != nullptr) parts << qt(requests::chart_text(followed_->viewer().chart()));
   parts.removeAll(QString());
   return parts.join(u'\n');
@@ -123,7 +123,7 @@ QString Stage::textEquivalent() const {
 
 scene::Overlay Stage::overlay() const {
   // Faster than a tenth of real time, a message is gone before its name can be read.
-  const Rate realTime = Playback::rates()[static_cast<std::size_t>(Playback::stepOfLife())];
+  const view::Rate realTime = Playback::rates()[static_cast<std::size_t>(Playback::stepOfLife())];
   const bool isSlow = playback_.effectiveRate() * 10 <= realTime;
   // Single-stepping pauses half way from an event to the arrival of a message.
   const auto last = session_.file().event(session_.event());
@@ -147,9 +147,9 @@ void Stage::paintEvent(QPaintEvent*) {
   paintAll(painter);
 }
 
-void Stage::paintCut(QPainter& painter, const Divider& line) {
+void Stage::paintCut(QPainter& painter, const view::Divider& line) {
   if (line.from == line.to) return;
-  const Vec2 along = (line.to - line.from) * ((width() + height()) / norm(line.to - line.from));
+  const view::Vec2 along = (line.to - line.from) * ((width() + height()) / view::norm(line.to - line.from));
   const auto at = [&](double ahead, double aside) {
     return picture::Point{line.from.x + along.x * ahead - along.y * aside,
                           line.from.y + along.y * ahead + along.x * aside};
@@ -333,13 +333,13 @@ void Stage::toggleFollowing() {
   if (std::exchange(followed_, nullptr) != nullptr) return arrange();
   follow([&](auto& viewer) {
     const auto selected = session_.selectedEvent();
-    const auto invoked = selected ? requestOf(session_.file(), *selected) : std::nullopt;
-    viewer.open(invoked ? invoked : requestNear(session_.file(), session_.event(), session_.selectedNode()));
+    const auto invoked = selected ? view::requestOf(session_.file(), *selected) : std::nullopt;
+    viewer.open(invoked ? invoked : view::requestNear(session_.file(), session_.event(), session_.selectedNode()));
   });
 }
 
 bool Stage::followRequestAt(NodeId node, Instant time) {
-  return follow([&](auto& viewer) { viewer.open(requestNear(session_.file(), session_.file().last_until(time), node)); });
+  return follow([&](auto& viewer) { viewer.open(view::requestNear(session_.file(), session_.file().last_until(time), node)); });
 }
 
 bool Stage::followRequest(const RequestName& name) {

@@ -17,7 +17,7 @@ class Stage final : public QWidget, public TextEquivalent {
   Q_OBJECT
  public:
   // All must outlive this. May throw SqliteError.
-  Stage(RunSession& session, const Marks& marks, Playback& playback, const Show& show, QWidget* parent = nullptr);
+  Stage(RunSession& session, const view::Marks& marks, Playback& playback, const Show& show, QWidget* parent = nullptr);
   ~Stage() override;
 
   scene::Scene& scene() { return pane_.scene(); }
@@ -30,7 +30,7 @@ class Stage final : public QWidget, public TextEquivalent {
   bool showsScene() const { return !diagrams_.isShown() && !isCutting_ && !(followed_ && isChartExpanded_); }
   // Of the node's card or dot in the scene, in pixels. Nothing if it is hidden.
   std::optional<QRectF> placeOf(NodeId node);
-  const Marks& marks() const { return marks_; }
+  const view::Marks& marks() const { return marks_; }
   Playback& playback() { return playback_; }
   QString textEquivalent() const override;
   QSize sizeHint() const override { return {900, 560}; }
@@ -84,7 +84,7 @@ class Stage final : public QWidget, public TextEquivalent {
   // For a node or a link, which lies at `beside` on the stage.
   void cardWanted(const orrery::picture::Subject& subject, QRectF beside, bool takesFocus);
   // The line is in the stage's pixels; `where` is on the screen.
-  void lineDrawn(const orrery::gui::Divider& line, QPoint where);
+  void lineDrawn(const orrery::view::Divider& line, QPoint where);
   // Another diagram is shown, or a group was folded or unfolded.
   void diagramChanged();
   // The user has dragged this group's card. The places are those of all visible groups.
@@ -109,7 +109,7 @@ class Stage final : public QWidget, public TextEquivalent {
   void arrange();
   void makeButtons();
   void paintAll(QPainter& painter);
-  void paintCut(QPainter& painter, const Divider& line);
+  void paintCut(QPainter& painter, const view::Divider& line);
   void makeRequestButtons();
   // Starts to follow if necessary. False if `choose` leaves no request.
   bool follow(const std::function<void(requests::RequestViewer&)>& choose);
@@ -128,7 +128,7 @@ class Stage final : public QWidget, public TextEquivalent {
   QString tipAt(QPointF position);
 
   RunSession& session_;
-  const Marks& marks_;
+  const view::Marks& marks_;
   Playback& playback_;
   ScenePane pane_;
   DiagramPane diagrams_;
@@ -140,7 +140,7 @@ class Stage final : public QWidget, public TextEquivalent {
   QPointF draggedBy_;
   bool hasMoved_ = false;
   bool isCutting_ = false;
-  std::optional<Divider> line_;  // in pixels
+  std::optional<view::Divider> line_;  // in pixels
   bool isDamageTold_ = false;
 };
 

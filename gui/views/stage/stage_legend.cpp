@@ -1,6 +1,6 @@
 #include "views/stage/stage_legend.h"
 
-#include "presentation/theme.h"
+#include "view/theme.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {

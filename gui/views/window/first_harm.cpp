@@ -3,8 +3,8 @@
 #include <QFileInfo>
 
 #include "models/qt_text.h"
-#include "presentation/opening_time.h"
 #include "scenario/library.h"
+#include "view/opening_time.h"
 #include "views/stage/stage.h"
 #include "views/window/run_room.h"
 

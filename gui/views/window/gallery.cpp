@@ -11,18 +11,18 @@
 #include <QScrollBar>
 #include <QThread>
 
-#include "experiment/catalog.h"
 #include "models/challenge_work.h"
 #include "models/file_kind.h"
 #include "models/qt_text.h"
-#include "presentation/patterns/emblems.h"
-#include "presentation/recorded_batches.h"
-#include "reference/catalog.h"
-#include "reference/search.h"
+#include "scenario/reference/catalog.h"
+#include "scenario/reference/search.h"
 #include "screens/words.h"
+#include "study/experiment/catalog.h"
 #include "teaching/challenge/challenge.h"
 #include "teaching/course/catalog.h"
 #include "teaching/exercise/catalog.h"
+#include "view/patterns/emblems.h"
+#include "view/recorded_batches.h"
 #include "views/common/shape_painter.h"
 #include "views/common/top_bar.h"
 #include "views/window/gallery_card.h"

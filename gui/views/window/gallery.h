@@ -8,7 +8,7 @@
 
 #include "models/version_store.h"
 #include "presenters/thumbnail.h"
-#include "reference/entry.h"
+#include "scenario/reference/entry.h"
 #include "screens/start_screen.h"
 #include "teaching/lesson/catalog.h"
 #include "views/window/key_help.h"

@@ -3,7 +3,7 @@
 
 #include <QAbstractButton>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery::gui {
 

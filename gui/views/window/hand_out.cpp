@@ -4,7 +4,7 @@
 
 #include "presenters/branches.h"
 #include "presenters/program_choices.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
 #include "views/common/save_dialog.h"
 
 namespace orrery::gui {

@@ -4,8 +4,8 @@
 #include <QMessageBox>
 #include <QUrl>
 
-#include "commands/common/manual_files.h"
-#include "input/installation.h"
+#include "apps/cli/common/manual_files.h"
+#include "base/input/installation.h"
 #include "models/qt_text.h"
 
 namespace orrery::gui {

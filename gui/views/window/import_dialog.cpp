@@ -5,8 +5,8 @@
 #include <QFileDialog>
 #include <QMimeData>
 
+#include "base/text/json.h"
 #include "models/qt_text.h"
-#include "text/json.h"
 #include "views/common/look.h"
 #include "views/common/popup_frame.h"
 #include "views/parts/screen_view.h"

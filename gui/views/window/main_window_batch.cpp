@@ -6,13 +6,13 @@
 #include <QProgressBar>
 #include <QStackedWidget>
 
-#include "analysis/moves/overrides.h"
-#include "experiment/planning/measures.h"
-#include "experiment/tuning/tuning_text.h"
 #include "models/qt_text.h"
 #include "presenters/branches.h"
 #include "presenters/program_choices.h"
 #include "scenario/migration/migration.h"
+#include "study/experiment/planning/measures.h"
+#include "study/experiment/tuning/tuning_text.h"
+#include "study/moves/overrides.h"
 #include "views/build/stage_builder.h"
 #include "views/challenge/challenge_room.h"
 #include "views/common/failure_note.h"

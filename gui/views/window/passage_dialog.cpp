@@ -10,7 +10,7 @@
 #include <QProgressDialog>
 #include <QPushButton>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "models/qt_text.h"
 #include "models/timeline_edits.h"
 #include "presenters/passage.h"
@@ -31,12 +31,12 @@ std::optional<Instant> readInstant(const QLineEdit& line) {
 }
 
 // Nothing where it was closed without a passage.
-std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const TimeSpan& proposed) {
+std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const view::TimeSpan& proposed) {
   QDialog dialog(view.window());
   dialog.setWindowTitle(QObject::tr("Record a GIF"));
   auto* form = new QFormLayout(&dialog);
   const auto text = [&](Instant time) {
-    return qt(duration_text(roundedTime(time, (proposed.to() - proposed.from) / 5).since_start()));
+    return qt(duration_text(builder::roundedTime(time, (proposed.to() - proposed.from) / 5).since_start()));
   };
   auto* from = new QLineEdit(text(proposed.from), &dialog);
   auto* until = new QLineEdit(text(proposed.to()), &dialog);
@@ -66,11 +66,11 @@ std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const TimeS
 
 }  // namespace
 
-TimeSpan proposedPassage(const RunSession& session, const Playback& playback, std::optional<TimeSpan> marked) {
-  return clampedTo(marked.value_or(playback.passage().value_or(TimeSpan{session.time(), kUsual})), session.reached());
+view::TimeSpan proposedPassage(const RunSession& session, const Playback& playback, std::optional<view::TimeSpan> marked) {
+  return view::clampedTo(marked.value_or(playback.passage().value_or(view::TimeSpan{session.time(), kUsual})), session.reached());
 }
 
-void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::optional<TimeSpan> marked,
+void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::optional<view::TimeSpan> marked,
                  const std::function<QImage()>& picture) {
   playback.pause();
   const auto passage = askPassage(view, proposedPassage(session, playback, marked));

@@ -6,7 +6,7 @@
 
 #include <QImage>
 
-#include "presentation/timeline_axis.h"
+#include "view/timeline_axis.h"
 
 class QWidget;
 
@@ -16,10 +16,10 @@ class Playback;
 class RunSession;
 
 // The passage that is marked; or else what is shown slowly around this moment, what comes next, or the run's end.
-TimeSpan proposedPassage(const RunSession& session, const Playback& playback, std::optional<TimeSpan> marked);
+view::TimeSpan proposedPassage(const RunSession& session, const Playback& playback, std::optional<view::TimeSpan> marked);
 
 // `picture` is what is filmed, `view` where it is asked. A failure is told in a message of its own.
-void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::optional<TimeSpan> marked,
+void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::optional<view::TimeSpan> marked,
                  const std::function<QImage()>& picture);
 
 }  // namespace orrery::gui

@@ -10,7 +10,7 @@
 #include "patterns/registry.h"
 #include "presenters/program_choices.h"
 #include "run/programs.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 #include "views/common/actions.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"

@@ -3,14 +3,14 @@
 #include <QMenu>
 #include <QPainter>
 
-#include "editing/action_time.h"
-#include "editing/branch_scenario.h"
 #include "models/qt_text.h"
-#include "presentation/run_scenario.h"
 #include "presenters/branches.h"
 #include "presenters/shared_axis.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 #include "screens/words.h"
+#include "view/actions/action_time.h"
+#include "view/actions/branch_scenario.h"
+#include "view/run_scenario.h"
 #include "views/common/actions.h"
 #include "views/common/failure_note.h"
 #include "views/common/later.h"
@@ -47,9 +47,9 @@ RunRoom::RunRoom(std::unique_ptr<RunSession> session, Branches& branches, int br
       session_(std::move(session)),
       scenario_(run_file::scenario_of(session_->file())),
       show_(scenario_ ? scenario_->show : Show()),
-      marks_(std::make_unique<Marks>(session_->file())),
+      marks_(std::make_unique<view::Marks>(session_->file())),
       playback_(new Playback(*session_, *marks_, this)) {
-  playback_->setSlowMotion(slowMotionOf(session_->file(), show_));
+  playback_->setSlowMotion(view::slowMotionOf(session_->file(), show_));
   SharedAxis::of(*session_).setMarks(marks_.get());
   makeActions();
   makeFrame();
@@ -242,9 +242,9 @@ void RunRoom::showStatus() {
 }
 
 // The run is repeated with one fault more: up to there it is the same, event for event.
-void RunRoom::breakIt(const Break& what, Instant at) {
+void RunRoom::breakIt(const view::Break& what, Instant at) {
   QStringList overrides;
-  for (const std::string& one : overridesOfAction(session_->file(), {}, what.faults, at)) overrides << qt(one);
+  for (const std::string& one : view::overridesOfAction(session_->file(), {}, what.faults, at)) overrides << qt(one);
   branchWith(overrides, qt(what.told), at);
 }
 
@@ -265,7 +265,7 @@ RunOrder RunRoom::order() const {
 QString RunRoom::scenarioText() const { return QString::fromStdString(session_->file().head().source); }
 
 QString RunRoom::textAsRun() const {
-  const auto text = scenarioOfBranch(session_->file().head());
+  const auto text = view::scenarioOfBranch(session_->file().head());
   return text ? QString::fromStdString(*text) : scenarioText();
 }
 
@@ -283,7 +283,7 @@ void RunRoom::resizeEvent(QResizeEvent*) {
 
 void RunRoom::readOn() {
   try {
-    if (marks_->readOn()) playback_->setSlowMotion(slowMotionOf(session_->file(), show_));
+    if (marks_->readOn()) playback_->setSlowMotion(view::slowMotionOf(session_->file(), show_));
   } catch (const SqliteError& error) {
     session_->fail(error);
   }
@@ -297,7 +297,7 @@ void RunRoom::readOn() {
 }
 
 RecordId RunRoom::eventTold() const {
-  const Mark* told = marks_->latestNote(session_->event());
+  const view::Mark* told = marks_->latestNote(session_->event());
   return told != nullptr && told->time == session_->time() ? told->event : session_->event();
 }
 

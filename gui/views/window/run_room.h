@@ -8,9 +8,6 @@
 #include <QAction>
 #include <QWidget>
 
-#include "editing/breaks.h"
-#include "presentation/marks.h"
-#include "presentation/timeline_axis.h"
 #include "presenters/child_run.h"
 #include "presenters/claims.h"
 #include "presenters/playback.h"
@@ -18,6 +15,9 @@
 #include "scenario/scenario.h"
 #include "screens/analysis.h"
 #include "screens/run_list.h"
+#include "view/actions/breaks.h"
+#include "view/marks.h"
+#include "view/timeline_axis.h"
 #include "views/common/playback_actions.h"
 
 class QLabel;
@@ -94,7 +94,7 @@ class RunRoom final : public QWidget {
   struct Sight {
     QString panel, sidePanel;                  // empty: closed
     std::string scenario;                      // whose time was zoomed
-    std::optional<TimeSpan> zoomed;            // nothing: the whole run
+    std::optional<view::TimeSpan> zoomed;            // nothing: the whole run
     int settingsScrolled = 0, panelScrolled = 0;  // in pixels
     std::string diagram = {};
     bool isNarrationHidden = false;
@@ -175,7 +175,7 @@ class RunRoom final : public QWidget {
   void closeAnalysis();
   void readHarm();
   void compareWithEarlier();
-  void breakIt(const Break& what, Instant at);
+  void breakIt(const view::Break& what, Instant at);
   void branchWith(const QStringList& overrides, const QString& name, Instant at);
   void setDetailsOpen(bool below, bool beside);
   // As the user left them, or closed in a presentation; with the panel that `show.picture` names.
@@ -202,7 +202,7 @@ class RunRoom final : public QWidget {
   std::unique_ptr<RunSession> session_;
   std::optional<Scenario> scenario_;
   Show show_;
-  std::unique_ptr<Marks> marks_;
+  std::unique_ptr<view::Marks> marks_;
   Playback* playback_ = nullptr;
 
   Claims claims_;

@@ -9,8 +9,8 @@ endfunction()
 # that only orrery-tools links.
 sources_of(common common)
 orrery_library(command_common cold
-  SOURCES ${common} ../experiment/catalog.cpp ../experiment/seeds.cpp ../analysis/fuzz/catalog.cpp ../import/catalog.cpp
-          ../teaching/catalog.cpp ../teaching/course/catalog.cpp ../teaching/lesson/catalog.cpp
+  SOURCES ${common} ../../study/experiment/catalog.cpp ../../study/experiment/seeds.cpp ../../study/fuzz/catalog.cpp ../../bridges/trace_import/catalog.cpp
+          ../../teaching/catalog.cpp ../../teaching/course/catalog.cpp ../../teaching/lesson/catalog.cpp
   LINKS orrery_run
   PRIVATE_LINKS orrery_run_file orrery_input)
 orrery_unit(orrery_command_common all .)

@@ -1,4 +1,4 @@
-#include "commands/command_line.h"
+#include "apps/cli/command_line.h"
 
 #include <algorithm>
 #include <exception>
@@ -6,17 +6,17 @@
 
 #include <fmt/format.h>
 
-#include "commands/dispatch/file_rules.h"
-#include "commands/dispatch/parser.h"
-#include "commands/dispatch/run_progress.h"
-#include "commands/dispatch/standard_streams.h"
-#include "commands/help/command_completion.h"
-#include "commands/help/command_help.h"
-#include "commands/help/manual.h"
-#include "commands/table.h"
-#include "core/check.h"
-#include "core/value_text.h"
-#include "input/installation.h"
+#include "apps/cli/dispatch/file_rules.h"
+#include "apps/cli/dispatch/parser.h"
+#include "apps/cli/dispatch/run_progress.h"
+#include "apps/cli/dispatch/standard_streams.h"
+#include "apps/cli/help/command_completion.h"
+#include "apps/cli/help/command_help.h"
+#include "apps/cli/help/manual.h"
+#include "apps/cli/table.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "base/input/installation.h"
 
 namespace orrery::cli {
 

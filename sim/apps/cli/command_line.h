@@ -3,8 +3,8 @@
 
 #include <span>
 
-#include "commands/dispatch/command.h"
-#include "commands/dispatch/other_programs.h"
+#include "apps/cli/dispatch/command.h"
+#include "apps/cli/dispatch/other_programs.h"
 
 namespace orrery::cli {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "commands/dispatch/command.h"
+#include "apps/cli/dispatch/command.h"
 
 namespace orrery::cli {
 

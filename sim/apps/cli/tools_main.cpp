@@ -1,4 +1,4 @@
-#include "commands/command_line.h"
+#include "apps/cli/command_line.h"
 #include "teaching/exercise/sandbox.h"
 
 int main(int argc, char** argv) {

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from site_folder import publish
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 BUILD = ROOT / "build"
 # The notices of everything in the module, below build/web-deps.
 NOTICES = {
@@ -80,7 +80,7 @@ def main() -> None:
         empty, site, notices = Path(scratch, "empty"), Path(scratch, "site"), Path(scratch, "licences.txt")
         empty.mkdir()
         notices.write_text(licences(), "utf-8")
-        subprocess.run(["node", "sim/web/page/build.mjs", BUILD / "web/module", BUILD / "npm", notices, empty],
+        subprocess.run(["node", "sim/apps/web/page/build.mjs", BUILD / "web/module", BUILD / "npm", notices, empty],
                        cwd=ROOT, check=True)
         shutil.copytree(BUILD / "manual", empty / "manual")
         subprocess.run([sys.argv[1], "export", "scenarios/course.yaml", "--to", "site", "-o", site], cwd=ROOT,

@@ -1,7 +1,7 @@
 // The one function of the WebAssembly module.
 #include <string>
 
-#include "web/api.h"
+#include "apps/web/api.h"
 
 // Answers a JSON request. The caller owns `request`; the module owns the answer, which is valid until the next call.
 extern "C" const char* orrery_call(const char* request) {

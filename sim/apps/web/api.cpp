@@ -1,11 +1,11 @@
-#include "web/api.h"
+#include "apps/web/api.h"
 
 #include <cstdio>
 #include <map>
 #include <new>
 
-#include "text/json.h"
-#include "web/handlers.h"
+#include "apps/web/handlers.h"
+#include "base/text/json.h"
 
 namespace orrery::web {
 

@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "apps/web/handlers.h"
+#include "base/core/value_text.h"
 #include "teaching/challenge/screen.h"
 #include "teaching/challenge/stage.h"
 #include "teaching/exercise/grade_design.h"
 #include "teaching/exercise/grade_report.h"
-#include "web/handlers.h"
 
 namespace orrery::web {
 namespace {

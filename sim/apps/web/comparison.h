@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "web/handlers.h"
+#include "apps/web/handlers.h"
 
 namespace orrery::web {
 

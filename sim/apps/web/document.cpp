@@ -5,18 +5,18 @@
 
 #include <fmt/format.h>
 
-#include "editing/branch_scenario.h"
-#include "editing/card_places.h"
-#include "editing/changed_example.h"
-#include "editing/completion.h"
-#include "editing/knob_scale.h"
-#include "editing/knob_values.h"
-#include "editing/load_level.h"
-#include "editing/setting_field.h"
+#include "apps/web/handlers.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/completion.h"
+#include "scenario/editing/knob_scale.h"
+#include "scenario/editing/knob_values.h"
+#include "scenario/editing/load_level.h"
+#include "scenario/editing/setting_field.h"
 #include "scenario/migration/migration.h"
-#include "web/handlers.h"
+#include "view/actions/branch_scenario.h"
+#include "view/actions/card_places.h"
+#include "view/comparison/changed_example.h"
 
 namespace orrery::web {
 namespace {
@@ -64,24 +64,26 @@ void add_written_knobs(const YamlNode& system, const YamlNode& map, const std::s
 }
 
 // A scenario that lists no knobs, like most of a lesson's, offers the values that its groups set.
-std::vector<gui::KnobValue> knobs_of(const Scenario& scenario) {
+std::vector<editing::KnobValue> knobs_of(const Scenario& scenario) {
   std::vector<Knob> knobs = scenario.knobs;
   if (knobs.empty()) {
-    const YamlNode root = gui::treeOf(scenario.source, scenario.variant).value_or(empty_map());
+    const YamlNode root = editing::treeOf(scenario.source, scenario.variant).value_or(empty_map());
     if (const YamlNode* system = child(root, "system")) add_written_knobs(*system, *system, "", knobs);
   }
-  auto values = gui::knobValues(scenario.source, knobs, scenario.variant).value_or(std::vector<gui::KnobValue>());
-  if (scenario.knobs.empty()) std::erase_if(values, [](const gui::KnobValue& one) { return one.parameter == nullptr; });
+  auto values =
+      editing::knobValues(scenario.source, knobs, scenario.variant).value_or(std::vector<editing::KnobValue>());
+  if (scenario.knobs.empty())
+    std::erase_if(values, [](const editing::KnobValue& one) { return one.parameter == nullptr; });
   return values;
 }
 
 // A knob with a range gets the positions of its slider as `values`.
-Json knob_json(const gui::KnobValue& one) {
+Json knob_json(const editing::KnobValue& one) {
   const Knob& knob = one.knob;
   Json json{
       {"path", knob.path},     {"label", knob.label.empty() ? knob.path : knob.label},        {"value", one.value},
       {"values", knob.values}, {"help", one.parameter != nullptr ? one.parameter->help : ""}, {"missing", one.missing}};
-  const auto scale = gui::KnobScale::of(knob, one.parameter);
+  const auto scale = editing::KnobScale::of(knob, one.parameter);
   if (!scale) return json;
   const double step = scale->step(), first = std::floor(scale->low() / step + 1e-9);
   for (int i = 0; (first + i - 1 + 1e-9) * step < scale->high(); ++i)
@@ -91,11 +93,11 @@ Json knob_json(const gui::KnobValue& one) {
 }
 
 EditedText with_knob(const Scenario& scenario, const std::string& path, const std::string& value) {
-  for (const gui::KnobValue& one : knobs_of(scenario)) {
+  for (const editing::KnobValue& one : knobs_of(scenario)) {
     if (one.knob.path != path) continue;
     const bool is_verbatim = one.parameter == nullptr || std::ranges::count(one.knob.values, value) > 0;
-    return gui::withSetting(scenario.source, scenario.variant, path,
-                            is_verbatim ? value : gui::changeOf({path, *one.parameter, one.value}, value).yaml);
+    return editing::withSetting(scenario.source, scenario.variant, path,
+                                is_verbatim ? value : editing::changeOf({path, *one.parameter, one.value}, value).yaml);
   }
   return tl::unexpected("the scenario has no setting " + path);
 }
@@ -126,15 +128,15 @@ Json on_read(const Json& request) { return {{"text", text_of(request).text}}; }
 Json on_check(const Json& given) {
   Json request = given;
   const ScenarioText source = text_of(given);
-  const std::string edited = migration::editable_text(gui::withOriginalSetAside(source));
+  const std::string edited = migration::editable_text(view::withOriginalSetAside(source));
   if (edited != source.text) request["text"] = edited;
   const auto scenario = load(request);
   if (!scenario) return {{"problems", problems_json(scenario.error())}};
   Json variants = Json::array(), knobs = Json::array();
   for (const Variant& variant : scenario->variants)
     variants.push_back({{"id", variant.id}, {"title", variant.title.empty() ? variant.id : variant.title}});
-  for (const gui::KnobValue& knob : knobs_of(*scenario)) knobs.push_back(knob_json(knob));
-  const gui::LoadLevel level = gui::loadLevelOf(*scenario);
+  for (const editing::KnobValue& knob : knobs_of(*scenario)) knobs.push_back(knob_json(knob));
+  const editing::LoadLevel level = editing::loadLevelOf(*scenario);
   const Json outline{{"seed", std::to_string(scenario->seed)},
                      {"variant", scenario->variant},
                      {"variants", std::move(variants)},
@@ -147,20 +149,21 @@ Json on_check(const Json& given) {
 }
 
 Json on_complete(const Json& request) {
-  const auto found = gui::completionsAt(request.at("text").get<std::string>(), request.at("before").get<std::string>());
+  const auto found =
+      editing::completionsAt(request.at("text").get<std::string>(), request.at("before").get<std::string>());
   Json options = Json::array();
-  for (const gui::Completion& one : found.all) options.push_back({{"label", one.text}, {"info", one.help}});
+  for (const editing::Completion& one : found.all) options.push_back({{"label", one.text}, {"info", one.help}});
   return {{"typed", found.typed}, {"options", std::move(options)}};
 }
 
 Json on_edit(const Json& request) {
-  if (request.contains("seed")) return {{"text", required(gui::withSeed(text_of(request).text, seed_of(request)))}};
+  if (request.contains("seed")) return {{"text", required(view::withSeed(text_of(request).text, seed_of(request)))}};
   if (request.contains("places"))
-    return {{"text", required(gui::withPlaces(text_of(request).text, request["places"].get<CardPlaces>()))}};
+    return {{"text", required(view::withPlaces(text_of(request).text, request["places"].get<CardPlaces>()))}};
   const Scenario scenario = scenario_of(request);
-  const EditedText text = request.contains("factor") ? gui::withLoadScaled(scenario, request.at("factor"))
+  const EditedText text = request.contains("factor") ? editing::withLoadScaled(scenario, request.at("factor"))
                                                      : with_knob(scenario, request.at("path"), request.at("value"));
-  return {{"text", gui::withOriginalSetAside(scenario_text_as(required(text), scenario.name))}};
+  return {{"text", view::withOriginalSetAside(scenario_text_as(required(text), scenario.name))}};
 }
 
 }  // namespace orrery::web

@@ -3,15 +3,15 @@
 #include <algorithm>
 #include <memory>
 
-#include "builder/system_sketch.h"
-#include "export/page/tables.h"
+#include "apps/web/handlers.h"
+#include "apps/web/spots.h"
+#include "base/text/json.h"
 #include "screens/editable_design.h"
 #include "screens/editable_scenario.h"
 #include "screens/editor.h"
 #include "screens/task.h"
-#include "text/json.h"
-#include "web/handlers.h"
-#include "web/spots.h"
+#include "study/builder/system_sketch.h"
+#include "view/page/tables.h"
 
 namespace orrery::web {
 namespace {
@@ -37,7 +37,7 @@ OpenEditor& editor_for(const Json& request) {
     open->design = challenge::design_of(*open->task, request.at("text"));
     open->editor.show(screens::editable_design(*open->task, open->design));
   } else {
-    gui::SystemBuilder system(text_of(request), request.at("variant"));
+    builder::SystemBuilder system(text_of(request), request.at("variant"));
     open->can_run = system.errors().empty();
     open->editor.show(screens::editable_scenario(std::move(system)));
   }
@@ -54,8 +54,8 @@ Json spot_list_json(const std::vector<screens::Spot>& spots) {
 }
 
 // The page gives each area as its centre and its size.
-gui::CardAreas card_areas_of(const Json& cards) {
-  gui::CardAreas areas;
+builder::CardAreas card_areas_of(const Json& cards) {
+  builder::CardAreas areas;
   for (const auto& card : cards.items()) {
     const auto [x, y, width, height] = card.value().get<std::array<double, 4>>();
     areas[card.key()] = {x - width / 2, y - height / 2, width, height};
@@ -71,7 +71,7 @@ void tell_editor(screens::Editor& editor, const Json& request) {
   if (request.contains("pickUp")) editor.pick_up(request["pickUp"].get<std::string>());
   if (request.contains("pickUpConnection")) editor.pick_up_connection(request["pickUpConnection"]);
   if (request.contains("drop"))
-    editor.drop({spot_of(request["drop"])}, gui::Vec2{request.at("at").at(0), request.at("at").at(1)});
+    editor.drop({spot_of(request["drop"])}, view::Vec2{request.at("at").at(0), request.at("at").at(1)});
   if (request.contains("select")) editor.select(spot_of(request["select"]));
   if (request.contains("open")) editor.open(request["open"]);
   if (request.contains("cancel")) editor.cancel();
@@ -139,12 +139,12 @@ Json on_editor(const Json& request) {
 }
 
 Json on_sketch(const Json& request) {
-  const gui::SystemBuilder system{text_of(request), request.value("variant", "")};
+  const builder::SystemBuilder system{text_of(request), request.value("variant", "")};
   const std::vector<std::string> groups = system.groups();
   const scene::View view{request.at("width"), request.at("height")};
-  const picture::Diagram drawn = gui::sketchOf(system, view);
+  const picture::Diagram drawn = builder::sketchOf(system, view);
   page::ShapeTable shapes;
-  return {{"advice", gui::adviceFor(system)},
+  return {{"advice", builder::adviceFor(system)},
           {"width", std::max(drawn.width, view.width)},
           {"height", std::max(drawn.height, view.height)},
           {"summary", groups.empty() ? "An empty stage" : drawn.summary},

@@ -1,7 +1,7 @@
 // `orrery fuzz --first`, divided among Workers: each run is a part of the search, and one Worker merges and shrinks.
-#include "analysis/fuzz/parts.h"
-#include "analysis/fuzz/report.h"
-#include "web/handlers.h"
+#include "apps/web/handlers.h"
+#include "study/fuzz/parts.h"
+#include "study/fuzz/report.h"
 
 namespace orrery::web {
 namespace {

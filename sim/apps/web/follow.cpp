@@ -1,5 +1,5 @@
 // Chooses the request whose chart the page shows. on_frame() draws it.
-#include "web/open_run.h"
+#include "apps/web/open_run.h"
 
 namespace orrery::web {
 namespace {
@@ -40,7 +40,7 @@ Json on_follow(const Json& request) {
     open_reason(viewer, request["reason"]);
   } else {
     const auto node = request.contains("node") ? std::optional(request["node"].get<NodeId>()) : std::nullopt;
-    viewer.open(gui::requestNear(run.file, request.at("near").get<RecordId>(), node));
+    viewer.open(view::requestNear(run.file, request.at("near").get<RecordId>(), node));
   }
   return {{"title", viewer.chart().title},      {"event", viewer.moment()},
           {"hasPrevious", viewer.can_step(-1)}, {"hasNext", viewer.can_step(1)},

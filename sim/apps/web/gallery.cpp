@@ -1,20 +1,20 @@
 // The data of the start screen. The site's build stores it in the page, which then needs no engine to show it.
-#include "editing/template_texts.h"
-#include "experiment/catalog.h"
-#include "export/page/tables.h"
-#include "export/page/theme_style.h"
-#include "input/installation.h"
-#include "presentation/patterns/emblems.h"
-#include "presentation/recorded_batches.h"
-#include "presentation/thumbnail.h"
-#include "reference/shelves.h"
+#include "apps/web/handlers.h"
+#include "base/input/installation.h"
+#include "base/text/json.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/template_texts.h"
 #include "scenario/library.h"
+#include "scenario/reference/shelves.h"
 #include "screens/start_screen.h"
 #include "screens/words.h"
-#include "text/json.h"
-#include "web/handlers.h"
+#include "study/experiment/catalog.h"
+#include "view/page/tables.h"
+#include "view/page/theme_style.h"
+#include "view/patterns/emblems.h"
+#include "view/recorded_batches.h"
+#include "view/thumbnail.h"
 
 namespace orrery::web {
 namespace {
@@ -57,7 +57,7 @@ Json start_shelf_json(const screens::StartShelf& shelf) {
 }  // namespace
 
 Json on_gallery(const Json& request) {
-  Json gallery{{"template", gui::kEmptySystem}, {"version", program_version()}, {"mostBytes", kTextFileBytesMost}};
+  Json gallery{{"template", editing::kEmptySystem}, {"version", program_version()}, {"mostBytes", kTextFileBytesMost}};
   for (const reference::Entry* entry : reference::scenarios_in_teaching_order())
     gallery["scenarios"].push_back(entry->name);
   for (const screens::StartShelf& shelf : screens::start_shelves(false))

@@ -3,15 +3,15 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "kit/program_binding.h"
-#include "output/digest.h"
+#include "apps/web/handlers.h"
+#include "apps/web/open_run.h"
+#include "base/core/value_text.h"
+#include "base/output/digest.h"
+#include "parts/kit/program_binding.h"
 #include "run/programs.h"
 #include "run/result.h"
 #include "run/story.h"
 #include "teaching/exercise/grade_report.h"
-#include "web/handlers.h"
-#include "web/open_run.h"
 
 namespace orrery::web {
 namespace {

@@ -3,11 +3,11 @@
 
 #include <string>
 
-#include "export/page/source.h"
-#include "presentation/claim/claim.h"
-#include "presentation/requests/request_viewer.h"
-#include "presentation/scene/scene.h"
-#include "web/handlers.h"
+#include "apps/web/handlers.h"
+#include "view/claim/claim.h"
+#include "view/page/source.h"
+#include "view/requests/request_viewer.h"
+#include "view/scene/scene.h"
 
 namespace orrery::web {
 

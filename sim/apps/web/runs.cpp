@@ -3,14 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "commands/common/loading.h"
-#include "core/value_text.h"
-#include "editing/changed_example.h"
-#include "kit/program_binding.h"
+#include "apps/cli/common/loading.h"
+#include "apps/web/handlers.h"
+#include "apps/web/open_run.h"
+#include "base/core/value_text.h"
+#include "parts/kit/program_binding.h"
 #include "patterns/registry.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/claim/consequence.h"
-#include "presentation/request_trace.h"
 #include "run/badge.h"
 #include "run/bottleneck.h"
 #include "run/checks.h"
@@ -20,9 +18,11 @@
 #include "run/report_data.h"
 #include "run/report_end.h"
 #include "run/run.h"
-#include "run_file/writer.h"
-#include "web/handlers.h"
-#include "web/open_run.h"
+#include "run/run_file/writer.h"
+#include "view/cards/phrases.h"
+#include "view/claim/consequence.h"
+#include "view/comparison/changed_example.h"
+#include "view/request_trace.h"
 
 namespace orrery::web {
 namespace {
@@ -125,10 +125,10 @@ Json on_verdict(const Json& request) {
           {"checks", std::move(checks)},
           {"consequence", consequence},
           {"hasHarm", has_harm(scenario, results[0])},
-          {"hasRequests", gui::requestNear(shown_run().file, RecordId{1}, std::nullopt).has_value()},
+          {"hasRequests", view::requestNear(shown_run().file, RecordId{1}, std::nullopt).has_value()},
           {"badge", {{"light", static_cast<int>(badge.light)}, {"text", badge.text}}},
           {"acceptLine", HarmNames(own).accept_line()},
-          {"isSetAside", gui::hasOriginalSetAside(scenario.source)},
+          {"isSetAside", view::hasOriginalSetAside(scenario.source)},
           {"data", load_text(own, {}) + data_text(own, DataDetail::brief, {}) + unmodelled_text(own, {})}};
 }
 

@@ -4,10 +4,10 @@
 #include <optional>
 #include <stdexcept>
 
+#include "apps/web/handlers.h"
+#include "base/text/json.h"
 #include "screens/analysis.h"
 #include "screens/run_list.h"
-#include "text/json.h"
-#include "web/handlers.h"
 
 namespace orrery::web {
 namespace {

@@ -1,9 +1,9 @@
 // `orrery explain` and `orrery weak-points`. They report what the commands print with `--json --progress`.
-#include "analysis/explain/explain.h"
-#include "analysis/weak_points/report_json.h"
-#include "analysis/weak_points/search.h"
-#include "text/json.h"
-#include "web/handlers.h"
+#include "apps/web/handlers.h"
+#include "base/text/json.h"
+#include "study/explain/explain.h"
+#include "study/weak_points/report_json.h"
+#include "study/weak_points/search.h"
 
 namespace orrery::web {
 

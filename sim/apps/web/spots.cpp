@@ -1,4 +1,4 @@
-#include "web/spots.h"
+#include "apps/web/spots.h"
 
 #include <algorithm>
 
@@ -18,7 +18,7 @@ scene::Rect enclosing(const scene::Rect& area, picture::Point point) {
 
 }  // namespace
 
-Json areas_json(const std::map<std::string, scene::Rect>& areas, gui::Vec2 size) {
+Json areas_json(const std::map<std::string, scene::Rect>& areas, view::Vec2 size) {
   Json json = Json::object();
   for (const auto& [group, area] : areas)
     json[group] = {area.centre().x / size.x, area.centre().y / size.y, area.width / size.x, area.height / size.y};

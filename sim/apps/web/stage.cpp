@@ -5,22 +5,22 @@
 
 #include <fmt/format.h>
 
-#include "export/page/events.h"
-#include "export/page/pictures.h"
-#include "export/page/run_frame.h"
-#include "export/page/story.h"
-#include "presentation/claim/framing.h"
-#include "presentation/claim/sampler.h"
-#include "presentation/opening_time.h"
-#include "presentation/requests/history_chart.h"
-#include "presentation/scene/layout.h"
-#include "web/comparison.h"
-#include "web/open_run.h"
-#include "web/spots.h"
+#include "apps/web/comparison.h"
+#include "apps/web/open_run.h"
+#include "apps/web/spots.h"
+#include "view/claim/framing.h"
+#include "view/claim/sampler.h"
+#include "view/opening_time.h"
+#include "view/page/events.h"
+#include "view/page/pictures.h"
+#include "view/page/run_frame.h"
+#include "view/page/story.h"
+#include "view/requests/history_chart.h"
+#include "view/scene/layout.h"
 
 // The page carries the layout from the Worker of one run to that of the next.
 namespace orrery::gui {
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Vec2, x, y)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(view::Vec2, x, y)
 }
 namespace orrery::scene {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BlockForm, nodes, unfolding, columns, card, card_min, gap, height_wanted, lane,

@@ -1,19 +1,20 @@
 // `orrery import` for the page.
 #include "screens/trace_import.h"
-#include "import/catalog.h"
-#include "import/import.h"
-#include "web/handlers.h"
+#include "apps/web/handlers.h"
+#include "bridges/trace_import/catalog.h"
+#include "bridges/trace_import/import.h"
 
 namespace orrery::web {
 
-Json on_is_traces(const Json& request) { return {{"isTraces", tracing::is_trace_file(request.at("trace"))}}; }
+Json on_is_traces(const Json& request) { return {{"isTraces", trace_import::is_trace_file(request.at("trace"))}}; }
 
 Json on_import_traces(const Json& request) {
-  const auto on_progress = [](const tracing::ImportProgress& now) {
+  const auto on_progress = [](const trace_import::ImportProgress& now) {
     report_progress({{"text", now.text}, {"share", now.share}});
   };
-  const auto words = request.value("keepsNames", false) ? tracing::UnknownWords::kept : tracing::UnknownWords::hidden;
-  return import_json(required(tracing::import_traces(request.at("paths"), words, on_progress)));
+  const auto words =
+      request.value("keepsNames", false) ? trace_import::UnknownWords::kept : trace_import::UnknownWords::hidden;
+  return import_json(required(trace_import::import_traces(request.at("paths"), words, on_progress)));
 }
 
 // The presenter's state is in this instance. Another one runs each import.

@@ -1,9 +1,9 @@
-#include "core/call_log.h"
+#include "base/core/call_log.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -1,5 +1,5 @@
-// The call log: what each node did for each request, as spans (core/span.h). Nodes report to it through
-// services/calls/spans.h, and sinks read it. It makes no Record, so it changes no fingerprint.
+// The call log: what each node did for each request, as spans (base/core/span.h). Nodes report to it through
+// parts/calls/spans.h, and sinks read it. It makes no Record, so it changes no fingerprint.
 //
 // It keeps a tree of spans only until all of them have ended and the sinks have seen them.
 #pragma once
@@ -9,12 +9,12 @@
 #include <span>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/name.h"
-#include "core/record.h"
-#include "core/slab.h"
-#include "core/span.h"
-#include "core/trace_context.h"
+#include "base/core/flat_table.h"
+#include "base/core/name.h"
+#include "base/core/record.h"
+#include "base/core/slab.h"
+#include "base/core/span.h"
+#include "base/core/trace_context.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
-#include "core/check.h"
+#include "base/core/check.h"
 
 #include <cstdio>
 #include <cstdlib>
 
-#include "core/recoverable_checks.h"
-#include "text/safe_text.h"
+#include "base/core/recoverable_checks.h"
+#include "base/text/safe_text.h"
 
 namespace orrery {
 

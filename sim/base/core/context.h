@@ -7,21 +7,21 @@
 #include <span>
 #include <string_view>
 
-#include "core/ids.h"
-#include "core/load_sample.h"
-#include "core/message.h"
-#include "core/name.h"
-#include "core/observed.h"
-#include "core/random.h"
-#include "core/record.h"
-#include "core/storage.h"
-#include "core/time.h"
+#include "base/core/ids.h"
+#include "base/core/load_sample.h"
+#include "base/core/message.h"
+#include "base/core/name.h"
+#include "base/core/observed.h"
+#include "base/core/random.h"
+#include "base/core/record.h"
+#include "base/core/storage.h"
+#include "base/core/time.h"
 
 namespace orrery {
 
-class CallLog;        // core/call_log.h
-class Journal;        // services/data/journal.h
-struct EndpointList;  // core/endpoint_list.h
+class CallLog;        // base/core/call_log.h
+class Journal;        // parts/data/journal.h
+struct EndpointList;  // base/core/endpoint_list.h
 
 // stream: ordered and reliable like TCP: retransmits what is lost, stalls over a partition, is reset after a timeout.
 // datagram: each message on its own like UDP: may be lost, duplicated, reordered.
@@ -177,7 +177,7 @@ class Context {
   virtual std::int64_t invoke_on(NodeId /*target*/, Name operation, std::int64_t key, std::int64_t value) {
     return invoke(operation, key, value);
   }
-  // `version`: of the entity that was read or written, as the answer says (services/protocol/operation.h).
+  // `version`: of the entity that was read or written, as the answer says (parts/protocol/operation.h).
   virtual void complete(std::int64_t operation_number, Outcome outcome, std::int64_t value = 0,
                         std::int64_t version = 0) = 0;
 

@@ -1,4 +1,4 @@
-#include "core/critical_path.h"
+#include "base/core/critical_path.h"
 
 #include <algorithm>
 #include <tuple>

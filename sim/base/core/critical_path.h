@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "core/span.h"
+#include "base/core/span.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "core/description.h"
+#include "base/core/description.h"
 
 #include <algorithm>
 #include <optional>

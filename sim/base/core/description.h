@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/time.h"
+#include "base/core/ids.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "core/distribution.h"
+#include "base/core/distribution.h"
 
 #include <sleef.h>
 
@@ -8,9 +8,9 @@
 #include <utility>
 #include <variant>
 
-#include "core/check.h"
-#include "core/gamma_functions.h"
-#include "core/normal_quantile.h"
+#include "base/core/check.h"
+#include "base/core/gamma_functions.h"
+#include "base/core/normal_quantile.h"
 
 namespace orrery {
 

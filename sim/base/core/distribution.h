@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "core/random.h"
-#include "core/time.h"
+#include "base/core/random.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -10,9 +10,9 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "core/value_words.h"
-#include "text/ascii.h"
+#include "base/core/value_text.h"
+#include "base/core/value_words.h"
+#include "base/text/ascii.h"
 
 namespace orrery {
 

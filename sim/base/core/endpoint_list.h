@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/ids.h"
+#include "base/core/ids.h"
 
 namespace orrery {
 

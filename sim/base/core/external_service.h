@@ -3,7 +3,7 @@
 
 #include <any>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/parameters.h"
-#include "core/value_text.h"
+#include "base/core/parameters.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

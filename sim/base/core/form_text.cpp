@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "core/form.h"
-#include "core/labels.h"
-#include "core/value_words.h"
-#include "text/quoted.h"
+#include "base/core/form.h"
+#include "base/core/labels.h"
+#include "base/core/value_words.h"
+#include "base/text/quoted.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "core/gamma_functions.h"
+#include "base/core/gamma_functions.h"
 
 #include <sleef.h>
 

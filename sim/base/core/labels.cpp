@@ -1,11 +1,11 @@
-#include "core/labels.h"
+#include "base/core/labels.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "text/ascii.h"
-#include "text/safe_text.h"
+#include "base/text/ascii.h"
+#include "base/text/safe_text.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::life_cycle {
 

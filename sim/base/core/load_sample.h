@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
-#include "core/ids.h"
-#include "core/time.h"
+#include "base/core/ids.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 // simulated write: it takes no time, no crash undoes it, and it changes no Record.
 #pragma once
 
-#include "core/storage.h"
+#include "base/core/storage.h"
 
 namespace orrery {
 

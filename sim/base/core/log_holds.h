@@ -1,5 +1,6 @@
 // Tells a node which of its log entries no other node can ever ask for, so that it may compact them
-// (core/log_compaction.h). This is the simulator's knowledge of the whole run, so it must never influence a Record.
+// (base/core/log_compaction.h). This is the simulator's knowledge of the whole run, so it must never influence a
+// Record.
 #pragma once
 
 #include <algorithm>
@@ -10,7 +11,7 @@
 #include <span>
 #include <utility>
 
-#include "core/context.h"
+#include "base/core/context.h"
 
 namespace orrery {
 

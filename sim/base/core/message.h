@@ -23,11 +23,11 @@
 #include <type_traits>
 #include <utility>
 
-#include "core/check.h"
-#include "core/description.h"
-#include "core/ids.h"
-#include "core/name.h"
-#include "core/time.h"
+#include "base/core/check.h"
+#include "base/core/description.h"
+#include "base/core/ids.h"
+#include "base/core/name.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "core/message_size.h"
+#include "base/core/message_size.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,8 +1,8 @@
 // The size of a node's messages of one type, which is fixed or drawn for each message.
 #pragma once
 
-#include "core/context.h"
-#include "core/distribution.h"
+#include "base/core/context.h"
+#include "base/core/distribution.h"
 
 namespace orrery {
 

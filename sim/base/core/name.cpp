@@ -1,8 +1,8 @@
-#include "core/name.h"
+#include "base/core/name.h"
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

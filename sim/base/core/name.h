@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/hash.h"
+#include "base/core/hash.h"
 
 namespace orrery {
 

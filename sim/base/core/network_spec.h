@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "core/distribution.h"
-#include "core/ids.h"
-#include "core/time.h"
+#include "base/core/distribution.h"
+#include "base/core/ids.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -4,13 +4,13 @@
 
 #include <span>
 
-#include "core/context.h"
-#include "core/parameters.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
 
 namespace orrery {
 
-class Audit;      // services/data/journal.h
-class LagSurvey;  // services/events/lag_survey.h
+class Audit;      // parts/data/journal.h
+class LagSurvey;  // parts/events/lag_survey.h
 
 class Node {
  public:

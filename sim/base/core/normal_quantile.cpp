@@ -1,4 +1,4 @@
-#include "core/normal_quantile.h"
+#include "base/core/normal_quantile.h"
 
 #include <sleef.h>
 

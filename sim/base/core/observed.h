@@ -6,8 +6,8 @@
 #include <span>
 #include <string_view>
 
-#include "core/name.h"
-#include "core/record.h"
+#include "base/core/name.h"
+#include "base/core/record.h"
 
 namespace orrery {
 
@@ -25,7 +25,7 @@ struct DomainEvent {
   // that is the node; {from}: the sender of the message that caused it; {waited}: how long the timer that caused it had
   // run; {unanswered}: the same of the timeout of an attempt alone. Of a breaker {on}: whom its calls go to, a group or
   // an endpoint, {slow}: its slow calls, {reached}: which of its rates reached its threshold. {link}: the link that
-  // `a` names. Choices, plurals and parts that can be left out: kit/phrase_text.h. Three gaps also declare a meaning,
+  // `a` names. Choices, plurals and parts that can be left out: parts/kit/phrase_text.h. Three gaps also declare a meaning,
   // for tracing requests: {op} is `a` as the number of an operation, {version} is `c` as a version of entity `b`,
   // {next} is the peer as the next hop. {a:ms}, {a:ns} and {a:bytes} write a number of that unit readably.
   std::string_view told = {};

@@ -1,4 +1,4 @@
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 #include <algorithm>
 #include <atomic>
@@ -9,10 +9,10 @@
 
 #include <fmt/format.h>
 
-#include "core/form.h"
-#include "core/labels.h"
-#include "core/statistic.h"
-#include "core/value_text.h"
+#include "base/core/form.h"
+#include "base/core/labels.h"
+#include "base/core/statistic.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

@@ -18,13 +18,13 @@
 
 #include <tl/expected.hpp>
 
-#include "core/distribution.h"
-#include "core/ids.h"
-#include "core/message.h"
-#include "core/name.h"
-#include "core/setting_effects.h"
-#include "core/time.h"
-#include "core/value_files.h"
+#include "base/core/distribution.h"
+#include "base/core/ids.h"
+#include "base/core/message.h"
+#include "base/core/name.h"
+#include "base/core/setting_effects.h"
+#include "base/core/time.h"
+#include "base/core/value_files.h"
 
 namespace orrery {
 
@@ -45,17 +45,17 @@ enum class ParameterType : std::uint8_t {
   text,            // anything
   distribution,    // of durations: `1ms`, `uniform 1ms..3ms`, `exponential mean=5ms`
   form,            // one of the parameter's `forms`: `poisson rate=100/s`
-  trace,           // x.csv: a file of arrivals (core/trace.h)
+  trace,           // x.csv: a file of arrivals (base/core/trace.h)
   shares,          // { get: 80%, put: 20% } of the words that `range` lists: "get|put"; they add up to 100%
   section,         // the parameters below it, "retry.backoff" below "retry", stand or fall together
 
-  size_distribution,  // `1kB`, `lognormal median=2kB sigma=1` (core/message_size.h)
-  statistic,          // `mean`, `p95`; its value is the name (core/statistic.h)
+  size_distribution,  // `1kB`, `lognormal median=2kB sigma=1` (base/core/message_size.h)
+  statistic,          // `mean`, `p95`; its value is the name (base/core/statistic.h)
   cores,              // `500m` or `0.5`; read it with number()
   memory,             // a size, also in the units of Kubernetes: `256Mi`, `128M`, `1000000`
   ratio,              // a percentage that may exceed 100%
   count_or_percent,   // `1` or `25%`; read it with count_of()
-  label,              // `GET /cart`: the name of an operation (core/labels.h)
+  label,              // `GET /cart`: the name of an operation (base/core/labels.h)
 };
 constexpr bool is_distribution(ParameterType type) {
   return type == ParameterType::distribution || type == ParameterType::size_distribution;
@@ -66,15 +66,15 @@ constexpr SampleKind sample_kind(ParameterType type) {
 std::string_view type_text(ParameterType type);  // "duration range"
 std::string a_type_text(ParameterType type);     // "a duration range", "an integer"
 
-struct Forms;  // core/form.h
-struct Trace;  // core/trace.h
+struct Forms;  // base/core/form.h
+struct Trace;  // base/core/trace.h
 
 struct DurationRange {
   Duration low, high;
   friend constexpr bool operator==(DurationRange, DurationRange) = default;
 };
 
-// What a group has to do with another group that it names (kit/system_graph.h).
+// What a group has to do with another group that it names (parts/kit/system_graph.h).
 enum class LinkType : std::uint8_t {
   none,
   calls,         // sends requests to a server
@@ -191,11 +191,11 @@ bool allows_other_words(const Parameter& parameter);
 std::string_view kept_text(std::string_view text);
 
 struct Call;
-// kit/system_graph.h
+// parts/kit/system_graph.h
 class SystemGraph;
 struct GroupSpec;
 namespace steps {
-struct Handler;  // kit/steps.h
+struct Handler;  // parts/kit/steps.h
 }
 
 // The values of all the parameters of one declaration, and the calls of a node to others. Reading one that was not
@@ -242,7 +242,7 @@ class ParameterValues {
   }
   const Shares& shares(std::string_view path) const { return get<Shares>(path); }
 
-  // Whom the node calls and with which policies (services/calls/policies.h), in the order of the scenario file.
+  // Whom the node calls and with which policies (parts/calls/policies.h), in the order of the scenario file.
   std::span<const Call> calls() const;
   void add_call(Call call);
   // The setting `handles`; nullptr without it.

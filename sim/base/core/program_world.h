@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "core/ids.h"
-#include "core/name.h"
-#include "core/world_control.h"
+#include "base/core/ids.h"
+#include "base/core/name.h"
+#include "base/core/world_control.h"
 
 namespace orrery {
 
@@ -13,7 +13,7 @@ class ProgramWorld : public WorldControl {
  public:
   // The Record whose handler is running.
   virtual RecordId current_event() const = 0;
-  // Attaches a line of text to that Record (core/sink.h).
+  // Attaches a line of text to that Record (base/core/sink.h).
   virtual void print(NodeId node, std::string text, bool is_error) = 0;
   // Adds a name that was chosen at run time. False if another text has the same id.
   virtual bool add_name(Name name) = 0;

@@ -1,10 +1,10 @@
-#include "core/random.h"
+#include "base/core/random.h"
 
 #include <string>
 
 #include <Random123/philox.h>
 
-#include "core/hash.h"
+#include "base/core/hash.h"
 
 namespace orrery {
 

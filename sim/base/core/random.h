@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "core/record.h"
+#include "base/core/record.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "core/record.h"
+#include "base/core/record.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 // the Records are those of its owner.
 #pragma once
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::resources {
 

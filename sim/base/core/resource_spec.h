@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

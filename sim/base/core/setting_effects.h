@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "core/harm.h"
+#include "base/core/harm.h"
 
 namespace orrery {
 

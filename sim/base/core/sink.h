@@ -8,14 +8,14 @@
 #include <string>
 #include <vector>
 
-#include "core/description.h"
-#include "core/load_sample.h"
-#include "core/recent_records.h"
-#include "core/record.h"
+#include "base/core/description.h"
+#include "base/core/load_sample.h"
+#include "base/core/recent_records.h"
+#include "base/core/record.h"
 
 namespace orrery {
 
-struct SpanNode;  // core/span.h
+struct SpanNode;  // base/core/span.h
 
 // What a sink may know of the run before it starts. The referenced objects outlive the sinks' use of them.
 struct RunInfo {

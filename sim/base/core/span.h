@@ -12,9 +12,9 @@
 #include <span>
 #include <string_view>
 
-#include "core/ids.h"
-#include "core/name.h"
-#include "core/time.h"
+#include "base/core/ids.h"
+#include "base/core/name.h"
+#include "base/core/time.h"
 
 namespace orrery {
 
@@ -29,7 +29,7 @@ struct Span {
     attempt,     // `peer` is the callee; if the attempt is `blocked`, it is any node of the callee's group
     serving,     // `peer` is the caller
     processing,  // one try of a consumer at an event; `peer` is kNoNode
-    wait,        // `name` says for what (services/calls/spans.h); `peer` is any node of the group that is to be called
+    wait,        // `name` says for what (parts/calls/spans.h); `peer` is any node of the group that is to be called
   };
   enum class End : std::uint8_t {
     unfinished,  // the run has ended first

@@ -1,11 +1,11 @@
-#include "core/statistic.h"
+#include "base/core/statistic.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "text/ascii.h"
-#include "text/decimal.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
 
 namespace orrery {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "core/quantile.h"
-#include "core/value_text.h"
+#include "base/core/quantile.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

@@ -9,10 +9,10 @@
 #include <type_traits>
 #include <utility>
 
-#include "core/check.h"
-#include "core/ids.h"
-#include "core/message.h"
-#include "core/name.h"
+#include "base/core/check.h"
+#include "base/core/ids.h"
+#include "base/core/message.h"
+#include "base/core/name.h"
 
 namespace orrery {
 

@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
-#include "core/context.h"
-#include "core/life_cycle.h"
+#include "base/core/context.h"
+#include "base/core/life_cycle.h"
 
 namespace orrery {
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "core/message.h"
-#include "core/time.h"
+#include "base/core/message.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

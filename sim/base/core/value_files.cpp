@@ -1,6 +1,6 @@
-#include "core/value_files.h"
+#include "base/core/value_files.h"
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

@@ -1,5 +1,5 @@
 // The files that a value can name, as in `empirical file=delays.csv`. The grammar of values opens no file itself: its
-// caller passes a reader, such as that of input/data_files.h.
+// caller passes a reader, such as that of base/input/data_files.h.
 #pragma once
 
 #include <memory>
@@ -7,12 +7,12 @@
 
 #include <tl/expected.hpp>
 
-#include "core/distribution.h"
+#include "base/core/distribution.h"
 
 namespace orrery {
 
-struct Trace;       // core/trace.h
-struct ValueError;  // core/parameters.h
+struct Trace;       // base/core/trace.h
+struct ValueError;  // base/core/parameters.h
 
 // The arguments of `empirical` and `trace`.
 struct FileColumn {

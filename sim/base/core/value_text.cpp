@@ -1,4 +1,4 @@
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 #include <algorithm>
 #include <array>
@@ -8,9 +8,9 @@
 
 #include <fmt/format.h>
 
-#include "text/ascii.h"
-#include "text/decimal.h"
-#include "text/text_encoding.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
+#include "base/text/text_encoding.h"
 
 namespace orrery {
 

@@ -10,9 +10,9 @@
 
 #include <tl/expected.hpp>
 
-#include "core/distribution.h"
-#include "core/parameters.h"
-#include "core/time.h"
+#include "base/core/distribution.h"
+#include "base/core/parameters.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
-#include "core/value_words.h"
+#include "base/core/value_words.h"
 
-#include "text/ascii.h"
-#include "text/words.h"
+#include "base/text/ascii.h"
+#include "base/text/words.h"
 
 namespace orrery {
 namespace {

@@ -1,11 +1,11 @@
 // An observer that sees a run from the inside, while it happens. Like a sink, it never changes the run.
 #pragma once
 
-#include "core/record.h"
+#include "base/core/record.h"
 
 namespace orrery {
 
-// services/data/journal.h
+// parts/data/journal.h
 class Audit;
 class Journal;
 

@@ -10,17 +10,17 @@
 #include <string_view>
 #include <vector>
 
-#include "core/description.h"
-#include "core/ids.h"
-#include "core/network_spec.h"
-#include "core/parameters.h"
-#include "core/record.h"
-#include "core/time.h"
+#include "base/core/description.h"
+#include "base/core/ids.h"
+#include "base/core/network_spec.h"
+#include "base/core/parameters.h"
+#include "base/core/record.h"
+#include "base/core/time.h"
 
 namespace orrery {
 
-class RolloutControl;     // faults/rollout_control.h
-class SupervisedProcess;  // core/supervised_process.h
+class RolloutControl;     // engine/faults/rollout_control.h
+class SupervisedProcess;  // base/core/supervised_process.h
 
 enum class ConditionId : std::uint32_t {};
 

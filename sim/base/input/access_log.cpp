@@ -1,17 +1,17 @@
 // Sources: nginx's ngx_http_log_module, Apache's mod_log_config, the default formats of Envoy and Istio, and
 // section 8.2 of HAProxy's configuration manual.
-#include "input/access_log.h"
+#include "base/input/access_log.h"
 
 #include <algorithm>
 #include <span>
 
 #include <fmt/format.h>
 
-#include "input/table_values.h"
-#include "input/timestamp_text.h"
-#include "text/ascii.h"
-#include "text/decimal.h"
-#include "text/words.h"
+#include "base/input/table_values.h"
+#include "base/input/timestamp_text.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
+#include "base/text/words.h"
 
 namespace orrery {
 namespace {

@@ -6,9 +6,9 @@
 #include <string>
 #include <utility>
 
-#include "core/trace.h"
-#include "core/value_files.h"
-#include "core/value_text.h"
+#include "base/core/trace.h"
+#include "base/core/value_files.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

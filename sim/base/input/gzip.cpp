@@ -1,4 +1,4 @@
-#include "input/gzip.h"
+#include "base/input/gzip.h"
 
 #define ZLIB_CONST
 #include <zlib.h>
@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "text/decimal.h"
+#include "base/core/check.h"
+#include "base/text/decimal.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "input/input_files.h"
+#include "base/input/input_files.h"
 
 #include <utility>
 

@@ -1,10 +1,10 @@
-#include "input/input_report.h"
+#include "base/input/input_report.h"
 
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 namespace {

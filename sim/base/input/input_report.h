@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "input/recognised_input.h"
+#include "base/input/recognised_input.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "input/installation.h"
+#include "base/input/installation.h"
 
 #include <system_error>
 
-#include "input/operating_system.h"
+#include "base/input/operating_system.h"
 
 namespace orrery {
 namespace {

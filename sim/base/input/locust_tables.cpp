@@ -1,5 +1,5 @@
 // Source: StatsCSV and StatsCSVFileWriter in locust/stats.py.
-#include "input/locust_tables.h"
+#include "base/input/locust_tables.h"
 
 #include <algorithm>
 #include <array>
@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "input/percentiles.h"
+#include "base/input/percentiles.h"
 
 namespace orrery {
 namespace {

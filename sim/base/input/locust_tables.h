@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "input/log_table.h"
+#include "base/input/log_table.h"
 
 namespace orrery {
 

@@ -1,11 +1,11 @@
 // The formats of servers and load generators. docs/model/traces.md describes them.
 #include <algorithm>
 
-#include "input/locust_tables.h"
-#include "input/log_table.h"
-#include "input/percentiles.h"
-#include "input/request_rows.h"
-#include "text/words.h"
+#include "base/input/locust_tables.h"
+#include "base/input/log_table.h"
+#include "base/input/percentiles.h"
+#include "base/input/request_rows.h"
+#include "base/text/words.h"
 
 namespace orrery {
 namespace {

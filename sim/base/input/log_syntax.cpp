@@ -1,4 +1,4 @@
-#include "input/log_syntax.h"
+#include "base/input/log_syntax.h"
 
 #include <algorithm>
 #include <map>
@@ -6,10 +6,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "input/access_log.h"
-#include "input/xml_document.h"
-#include "text/ascii.h"
-#include "text/words.h"
+#include "base/input/access_log.h"
+#include "base/input/xml_document.h"
+#include "base/text/ascii.h"
+#include "base/text/words.h"
 
 namespace orrery {
 namespace {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "input/table.h"
+#include "base/input/table.h"
 
 namespace orrery {
 

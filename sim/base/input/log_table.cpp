@@ -1,15 +1,15 @@
-#include "input/log_table.h"
+#include "base/input/log_table.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "input/gzip.h"
-#include "input/table_file.h"
-#include "input/timestamp_text.h"
-#include "text/ascii.h"
-#include "text/decimal.h"
-#include "text/words.h"
+#include "base/input/gzip.h"
+#include "base/input/table_file.h"
+#include "base/input/timestamp_text.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
+#include "base/text/words.h"
 
 namespace orrery {
 namespace {

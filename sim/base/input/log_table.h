@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "core/trace.h"
-#include "input/input_report.h"
-#include "input/log_syntax.h"
-#include "input/table_values.h"
+#include "base/core/trace.h"
+#include "base/input/input_report.h"
+#include "base/input/log_syntax.h"
+#include "base/input/table_values.h"
 
 namespace orrery {
 

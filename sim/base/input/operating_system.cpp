@@ -1,4 +1,4 @@
-#include "input/operating_system.h"
+#include "base/input/operating_system.h"
 
 #include <malloc.h>
 #include <sys/auxv.h>
@@ -9,7 +9,7 @@
 #include <limits>
 #include <memory>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::os {
 

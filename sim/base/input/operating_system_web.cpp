@@ -3,7 +3,7 @@
 
 #include <fstream>
 
-#include "input/operating_system.h"
+#include "base/input/operating_system.h"
 
 namespace orrery::os {
 

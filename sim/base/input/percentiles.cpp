@@ -1,5 +1,5 @@
 // Sources: outputPercentileDistribution of HdrHistogram, and print_hdr_latency in wrk2's wrk.c.
-#include "input/percentiles.h"
+#include "base/input/percentiles.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
-#include "input/platform_profiles.h"
+#include "base/input/platform_profiles.h"
 
-#include "input/xml_document.h"
+#include "base/input/xml_document.h"
 
 namespace orrery {
 

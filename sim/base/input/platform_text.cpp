@@ -1,11 +1,11 @@
-#include "input/platform_text.h"
+#include "base/input/platform_text.h"
 
 #include <algorithm>
 #include <array>
 #include <string_view>
 
-#include "input/xml_document.h"
-#include "text/text_encoding.h"
+#include "base/input/xml_document.h"
+#include "base/text/text_encoding.h"
 
 namespace orrery {
 namespace {

@@ -1,4 +1,4 @@
-#include "input/request_rows.h"
+#include "base/input/request_rows.h"
 
 #include <algorithm>
 #include <map>
@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "text/words.h"
+#include "base/text/words.h"
 
 namespace orrery {
 namespace {

@@ -1,4 +1,4 @@
-#include "input/size_samples.h"
+#include "base/input/size_samples.h"
 
 #include <algorithm>
 #include <array>
@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "core/message_size.h"
-#include "input/log_table.h"
-#include "text/ascii.h"
+#include "base/core/message_size.h"
+#include "base/input/log_table.h"
+#include "base/text/ascii.h"
 
 namespace orrery {
 namespace {

@@ -4,9 +4,9 @@
 #include <string>
 #include <string_view>
 
-#include "core/value_files.h"
-#include "core/value_text.h"
-#include "input/input_report.h"
+#include "base/core/value_files.h"
+#include "base/core/value_text.h"
+#include "base/input/input_report.h"
 
 namespace orrery {
 

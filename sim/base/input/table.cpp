@@ -1,4 +1,4 @@
-#include "input/table.h"
+#include "base/input/table.h"
 
 #include <csv.h>
 
@@ -7,10 +7,10 @@
 
 #include <fmt/format.h>
 
-#include "input/table_values.h"
-#include "text/ascii.h"
-#include "text/decimal.h"
-#include "text/text_encoding.h"
+#include "base/input/table_values.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
+#include "base/text/text_encoding.h"
 
 namespace orrery {
 namespace {

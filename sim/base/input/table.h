@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

@@ -11,9 +11,9 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "input/input_files.h"
-#include "text/text_encoding.h"
+#include "base/core/value_text.h"
+#include "base/input/input_files.h"
+#include "base/text/text_encoding.h"
 
 namespace orrery {
 

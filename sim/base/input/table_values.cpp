@@ -1,4 +1,4 @@
-#include "input/table_values.h"
+#include "base/input/table_values.h"
 
 #include <algorithm>
 #include <array>
@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "text/ascii.h"
-#include "text/decimal.h"
-#include "text/words.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
+#include "base/text/words.h"
 
 namespace orrery {
 namespace {

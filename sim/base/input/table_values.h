@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "input/table.h"
+#include "base/input/table.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
-#include "input/timestamp_text.h"
+#include "base/input/timestamp_text.h"
 
 #include <chrono>
 #include <optional>
 
-#include "text/ascii.h"
-#include "text/decimal.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
 
 namespace orrery {
 namespace {

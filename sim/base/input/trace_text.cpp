@@ -7,16 +7,16 @@
 
 #include <fmt/format.h>
 
-#include "input/access_log.h"
-#include "input/data_files.h"
-#include "input/log_table.h"
-#include "input/size_samples.h"
-#include "input/table_file.h"
-#include "input/table_values.h"
-#include "input/timestamp_text.h"
-#include "text/ascii.h"
-#include "text/decimal.h"
-#include "text/words.h"
+#include "base/input/access_log.h"
+#include "base/input/data_files.h"
+#include "base/input/log_table.h"
+#include "base/input/size_samples.h"
+#include "base/input/table_file.h"
+#include "base/input/table_values.h"
+#include "base/input/timestamp_text.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
+#include "base/text/words.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "input/xml_document.h"
+#include "base/input/xml_document.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "output/digest.h"
+#include "base/output/digest.h"
 
 #include <fstream>
 #include <memory>
@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <xxhash.h>
 
-#include "text/file_reads.h"
+#include "base/text/file_reads.h"
 
 namespace orrery::output {
 

@@ -1,4 +1,4 @@
-#include "output/interrupt.h"
+#include "base/output/interrupt.h"
 
 #include <dirent.h>
 #include <fcntl.h>

@@ -1,11 +1,11 @@
-#include "output/junit.h"
+#include "base/output/junit.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
 
 namespace orrery::output {
 

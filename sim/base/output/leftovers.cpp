@@ -1,4 +1,4 @@
-#include "output/leftovers.h"
+#include "base/output/leftovers.h"
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -14,8 +14,8 @@
 
 #include <fmt/format.h>
 
-#include "output/digest.h"
-#include "output/interrupt.h"
+#include "base/output/digest.h"
+#include "base/output/interrupt.h"
 
 namespace orrery::output {
 

@@ -1,4 +1,4 @@
-#include "output/output_file.h"
+#include "base/output/output_file.h"
 
 #include <unistd.h>
 

@@ -1,4 +1,4 @@
-#include "output/output_folder.h"
+#include "base/output/output_folder.h"
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -11,8 +11,8 @@
 
 #include <fmt/format.h>
 
-#include "output/digest.h"
-#include "output/interrupt.h"
+#include "base/output/digest.h"
+#include "base/output/interrupt.h"
 
 namespace orrery::output {
 

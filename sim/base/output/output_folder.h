@@ -15,7 +15,7 @@
 
 #include <tl/expected.hpp>
 
-#include "output/temporary.h"
+#include "base/output/temporary.h"
 
 namespace orrery::output {
 

@@ -1,4 +1,4 @@
-#include "output/temporary.h"
+#include "base/output/temporary.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -9,7 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "output/interrupt.h"
+#include "base/output/interrupt.h"
 
 namespace orrery::output {
 

@@ -9,7 +9,7 @@
 
 #include <tl/expected.hpp>
 
-#include "output/leftovers.h"
+#include "base/output/leftovers.h"
 
 namespace orrery::output {
 

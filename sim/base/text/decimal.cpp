@@ -1,4 +1,4 @@
-#include "text/decimal.h"
+#include "base/text/decimal.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "text/ascii.h"
-#include "text/text_encoding.h"
+#include "base/text/ascii.h"
+#include "base/text/text_encoding.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "text/file_reads.h"
+#include "base/text/file_reads.h"
 
 #include <atomic>
 

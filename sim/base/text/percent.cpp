@@ -1,4 +1,4 @@
-#include "text/percent.h"
+#include "base/text/percent.h"
 
 #include <cmath>
 

@@ -1,4 +1,4 @@
-#include "text/quoted.h"
+#include "base/text/quoted.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "text/ascii.h"
+#include "base/text/ascii.h"
 
 namespace orrery {
 

@@ -1,12 +1,12 @@
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <utf8cpp/utf8.h>
 
-#include "text/ascii.h"
-#include "text/text_encoding.h"
+#include "base/text/ascii.h"
+#include "base/text/text_encoding.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "text/text_encoding.h"
+#include "base/text/text_encoding.h"
 
 #include <algorithm>
 #include <cstdint>

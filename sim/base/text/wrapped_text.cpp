@@ -1,4 +1,4 @@
-#include "text/wrapped_text.h"
+#include "base/text/wrapped_text.h"
 
 #include <algorithm>
 

@@ -1,12 +1,12 @@
-#include "export/call_limits.h"
+#include "bridges/export/call_limits.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/form.h"
-#include "services/calls/policies/host_admission.h"
-#include "services/calls/policies/host_values.h"
+#include "base/core/form.h"
+#include "parts/calls/policies/host_admission.h"
+#include "parts/calls/policies/host_values.h"
 
 namespace orrery {
 

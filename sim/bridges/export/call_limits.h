@@ -6,8 +6,8 @@
 #include <optional>
 #include <string_view>
 
-#include "core/time.h"
-#include "export/call_settings.h"
+#include "base/core/time.h"
+#include "bridges/export/call_settings.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "export/call_settings.h"
+#include "bridges/export/call_settings.h"
 
 namespace orrery {
 

@@ -1,13 +1,13 @@
 // The writers are the only source of what a format can express: a policy is set back, and the two files are compared.
-#include "export/changed_policies.h"
+#include "bridges/export/changed_policies.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
-#include "export/exported_calls.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "bridges/export/exported_calls.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "export/exported_calls.h"
+#include "bridges/export/exported_calls.h"
 
 #include "patterns/strangler_fig/route.h"
 

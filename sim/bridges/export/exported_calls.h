@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "export/call_settings.h"
+#include "bridges/export/call_settings.h"
 #include "scenario/scenario.h"
 
 namespace orrery {

@@ -1,4 +1,4 @@
-#include "export/lesson/lesson_gift.h"
+#include "bridges/export/lesson_gift.h"
 
 #include <algorithm>
 #include <iterator>
@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
 
 namespace orrery {
 

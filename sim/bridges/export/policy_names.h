@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "export/changed_policies.h"
+#include "bridges/export/changed_policies.h"
 
 namespace orrery {
 

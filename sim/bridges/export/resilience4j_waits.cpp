@@ -1,9 +1,9 @@
-#include "export/resilience4j_waits.h"
+#include "bridges/export/resilience4j_waits.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 #include <fmt/format.h>
 
-#include "export/run_formats.h"
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
+#include "bridges/export/run_formats.h"
 
 namespace orrery {
 

@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "export/run_formats.h"
-#include "text/ascii.h"
-#include "text/quoted.h"
-#include "text/safe_text.h"
+#include "base/text/ascii.h"
+#include "base/text/quoted.h"
+#include "base/text/safe_text.h"
+#include "bridges/export/run_formats.h"
 
 namespace orrery {
 

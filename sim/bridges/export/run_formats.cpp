@@ -1,8 +1,8 @@
-#include "export/run_formats.h"
+#include "bridges/export/run_formats.h"
 
-#include "export/run_html.h"
-#include "export/run_svg.h"
-#include "run_file/event_json.h"
+#include "bridges/export/run_svg.h"
+#include "run/run_file/event_json.h"
+#include "view/page/run_html.h"
 
 namespace orrery {
 

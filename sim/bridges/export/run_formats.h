@@ -1,8 +1,8 @@
 // A run file as other tools read it: each format is one file of this folder and a row in catalog.h.
 #pragma once
 
-#include "export/catalog.h"
-#include "run_file/exported_run.h"
+#include "bridges/export/catalog.h"
+#include "run/run_file/exported_run.h"
 
 namespace orrery {
 

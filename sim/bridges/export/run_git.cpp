@@ -1,8 +1,8 @@
 #include <fmt/format.h>
 
-#include "export/run_formats.h"
-#include "export/stored_events.h"
+#include "bridges/export/run_formats.h"
 #include "patterns/event_sourcing/folded_log.h"
+#include "run/run_file/stored_events.h"
 
 namespace orrery {
 

@@ -4,14 +4,14 @@
 
 #include <fmt/format.h>
 
-#include "export/run_formats.h"
+#include "base/text/safe_text.h"
+#include "bridges/export/run_formats.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/frame.h"
+#include "run/run_file/instances.h"
+#include "run/run_file/json_text.h"
+#include "run/run_file/looks.h"
 #include "run/state_text.h"
-#include "run_file/event_text.h"
-#include "run_file/frame.h"
-#include "run_file/instances.h"
-#include "run_file/json_text.h"
-#include "run_file/looks.h"
-#include "text/safe_text.h"
 
 namespace orrery {
 

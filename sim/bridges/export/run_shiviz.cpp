@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "export/run_formats.h"
-#include "run_file/event_text.h"
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
+#include "bridges/export/run_formats.h"
+#include "run/run_file/event_text.h"
 
 namespace orrery {
 

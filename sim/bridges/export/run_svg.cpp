@@ -1,11 +1,11 @@
-#include "export/run_svg.h"
+#include "bridges/export/run_svg.h"
 
 #include <algorithm>
 #include <filesystem>
 
-#include "export/svg.h"
-#include "presentation/claim/framing.h"
-#include "presentation/scene/scene.h"
+#include "bridges/export/svg.h"
+#include "view/claim/framing.h"
+#include "view/scene/scene.h"
 
 namespace orrery {
 namespace {
@@ -49,7 +49,7 @@ std::string moment_svg(const run_file::RunFile& file, Instant time, std::span<co
   append_below(whole, std::move(cards));
   whole.shapes.push_back({.points = {{0, whole.height}, {whole.width, whole.height + scene::kTimelineHeight}},
                           .fill = {picture::Ink::surface}});
-  const gui::TimeSpan span{Instant::start(), std::max(file.reached().since_start(), Duration::microseconds(1))};
+  const view::TimeSpan span{Instant::start(), std::max(file.reached().since_start(), Duration::microseconds(1))};
   append_below(whole, scene::draw_timeline(file, scene.reader().marks(), claims,
                                            {.span = span, .width = whole.width - 2 * kMargin, .time = time}));
   return svg_of(whole, time, file.head().title.empty() ? file.head().scenario : file.head().title);

@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery {
 

@@ -4,16 +4,16 @@
 
 #include <fmt/format.h>
 
-#include "core/time.h"
-#include "core/value_text.h"
-#include "export/call_limits.h"
-#include "export/call_settings.h"
-#include "export/settings_notes.h"
-#include "export/yaml_text.h"
-#include "services/calls/policies.h"
-#include "services/calls/policies/balancer.h"
-#include "services/calls/policies/outlier_detection.h"
-#include "text/words.h"
+#include "base/core/time.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
+#include "bridges/export/call_limits.h"
+#include "bridges/export/call_settings.h"
+#include "bridges/export/settings_notes.h"
+#include "bridges/export/yaml_text.h"
+#include "parts/calls/policies.h"
+#include "parts/calls/policies/balancer.h"
+#include "parts/calls/policies/outlier_detection.h"
 
 namespace orrery {
 
@@ -78,7 +78,7 @@ void balance(const ParameterValues& policies, Json& cluster, SettingsNotes& note
     notes.add("choose a hash key for your requests: this route hashes the x-key header");
 }
 
-// A proxy's own limits are Envoy's thresholds (services/calls/upstream_limits.h). A bulkhead bounds the same. Envoy has
+// A proxy's own limits are Envoy's thresholds (parts/calls/upstream_limits.h). A bulkhead bounds the same. Envoy has
 // a default for each threshold, so one that the scenario lacks is set out of reach.
 Json thresholds(const ExportedCall& call, SettingsNotes& notes) {
   constexpr std::int64_t kUnlimited = 1'000'000'000;

@@ -7,13 +7,13 @@
 
 #include <fmt/format.h>
 
-#include "core/time.h"
-#include "export/call_limits.h"
-#include "export/call_settings.h"
-#include "export/settings_notes.h"
-#include "services/calls/policies.h"
-#include "services/calls/policies/failure.h"
-#include "services/calls/policies/host_values.h"
+#include "base/core/time.h"
+#include "bridges/export/call_limits.h"
+#include "bridges/export/call_settings.h"
+#include "bridges/export/settings_notes.h"
+#include "parts/calls/policies.h"
+#include "parts/calls/policies/failure.h"
+#include "parts/calls/policies/host_values.h"
 
 namespace orrery {
 

@@ -1,14 +1,14 @@
-#include "export/settings_notes.h"
+#include "bridges/export/settings_notes.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "core/time.h"
-#include "core/value_text.h"
-#include "export/call_limits.h"
-#include "text/safe_text.h"
+#include "base/core/time.h"
+#include "base/core/value_text.h"
+#include "base/text/safe_text.h"
+#include "bridges/export/call_limits.h"
 
 namespace orrery {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "export/call_settings.h"
+#include "bridges/export/call_settings.h"
 
 namespace orrery {
 

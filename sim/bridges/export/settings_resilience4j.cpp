@@ -5,14 +5,14 @@
 
 #include <fmt/format.h>
 
-#include "core/time.h"
-#include "export/call_limits.h"
-#include "export/call_settings.h"
-#include "export/resilience4j_waits.h"
-#include "export/settings_notes.h"
-#include "export/yaml_text.h"
-#include "services/calls/breaker/breaker_settings.h"
-#include "services/calls/policies/failure.h"
+#include "base/core/time.h"
+#include "bridges/export/call_limits.h"
+#include "bridges/export/call_settings.h"
+#include "bridges/export/resilience4j_waits.h"
+#include "bridges/export/settings_notes.h"
+#include "bridges/export/yaml_text.h"
+#include "parts/calls/breaker/breaker_settings.h"
+#include "parts/calls/policies/failure.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "export/svg.h"
+#include "bridges/export/svg.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "presentation/text_metrics.h"
-#include "presentation/theme.h"
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
+#include "view/text_metrics.h"
+#include "view/theme.h"
 
 namespace orrery {
 namespace {

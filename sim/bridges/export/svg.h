@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
-#include "export/yaml_text.h"
+#include "bridges/export/yaml_text.h"
 
+#include "base/text/json.h"
 #include "scenario/document/yaml_writer.h"
-#include "text/json.h"
 
 namespace orrery {
 

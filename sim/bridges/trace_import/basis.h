@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 enum class Basis : std::uint8_t {
   measured,  // counted or timed in the traces
@@ -19,4 +19,4 @@ struct Based {
   std::string reason = {};  // a few words for the comment, such as "27 requests waited"
 };
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

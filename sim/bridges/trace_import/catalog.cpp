@@ -1,4 +1,4 @@
-#include "import/catalog.h"
+#include "bridges/trace_import/catalog.h"
 
 #include <filesystem>
 #include <string>
@@ -6,13 +6,13 @@
 
 #include <fmt/format.h>
 
-#include "input/gzip.h"
+#include "base/input/gzip.h"
+#include "base/text/text_encoding.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
-#include "text/text_encoding.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 bool looks_like_traces(std::string_view first_bytes) {
   constexpr std::size_t kUnpackedBytesMax = 65536;
@@ -46,4 +46,4 @@ std::string trace_file_path(const std::string& name) {
   return std::filesystem::exists(shipped, ignored) ? shipped : name;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

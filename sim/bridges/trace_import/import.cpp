@@ -1,19 +1,19 @@
-#include "import/import.h"
+#include "bridges/trace_import/import.h"
 
 #include <algorithm>
 #include <filesystem>
 #include <utility>
 
-#include "import/cleaning/clean.h"
-#include "import/fit/notes.h"
-#include "import/fit/simulation.h"
-#include "import/reading/read_traces.h"
-#include "import/trace_files.h"
-#include "input/input_report.h"
+#include "base/input/input_report.h"
+#include "base/text/safe_text.h"
+#include "bridges/trace_import/cleaning/clean.h"
+#include "bridges/trace_import/fit/notes.h"
+#include "bridges/trace_import/fit/simulation.h"
+#include "bridges/trace_import/reading/read_traces.h"
+#include "bridges/trace_import/trace_files.h"
 #include "run/name_list.h"
-#include "text/safe_text.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -127,4 +127,4 @@ tl::expected<ImportReport, std::string> import_traces(const std::vector<std::str
   return report;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

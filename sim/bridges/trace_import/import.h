@@ -7,10 +7,10 @@
 
 #include <tl/expected.hpp>
 
-#include "import/fit/report.h"
-#include "import/unknown_words.h"
+#include "bridges/trace_import/fit/report.h"
+#include "bridges/trace_import/unknown_words.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 struct ImportProgress {
   std::string text;        // "Running the draft"
@@ -24,4 +24,4 @@ using OnImportProgress = std::function<void(const ImportProgress&)>;
 tl::expected<ImportReport, std::string> import_traces(const std::vector<std::string>& names, UnknownWords unknown_words,
                                                       const OnImportProgress& on_progress);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

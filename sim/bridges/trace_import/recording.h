@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "import/spans.h"
+#include "bridges/trace_import/spans.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // In nanoseconds since 1970.
 struct Interval {
@@ -85,4 +85,4 @@ struct Recording {
   std::vector<Tally> tallies;
 };
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // A position in the `texts` of a SpanSet or a Recording. The text at position 0 is empty.
 using TextId = std::uint32_t;
@@ -93,4 +93,4 @@ struct SpanSet {
   std::vector<Tally> tallies;
 };
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,15 +1,15 @@
-#include "import/trace_files.h"
+#include "bridges/trace_import/trace_files.h"
 
 #include <algorithm>
 #include <filesystem>
 
 #include <fmt/format.h>
 
-#include "import/catalog.h"
-#include "text/safe_text.h"
-#include "text/text_encoding.h"
+#include "base/text/safe_text.h"
+#include "base/text/text_encoding.h"
+#include "bridges/trace_import/catalog.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -55,4 +55,4 @@ tl::expected<TraceFiles, std::string> find_trace_files(const std::vector<std::st
   return files;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -6,7 +6,7 @@
 
 #include <tl/expected.hpp>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 struct TraceFiles {
   std::vector<std::string> paths;    // at least one
@@ -17,4 +17,4 @@ struct TraceFiles {
 // the trace files that are directly in it, in the order of their names.
 tl::expected<TraceFiles, std::string> find_trace_files(const std::vector<std::string>& names);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 enum class UnknownWords : std::uint8_t { hidden, kept };
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -16,9 +16,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/name.h"
-#include "core/parameters.h"
-#include "core/record.h"
+#include "base/core/name.h"
+#include "base/core/parameters.h"
+#include "base/core/record.h"
 
 namespace orrery {
 

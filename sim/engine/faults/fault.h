@@ -10,17 +10,17 @@
 #include <variant>
 #include <vector>
 
-#include "core/parameters.h"
-#include "core/time.h"
-#include "core/value_text.h"
-#include "faults/instant.h"
-#include "faults/selector.h"
+#include "base/core/parameters.h"
+#include "base/core/time.h"
+#include "base/core/value_text.h"
+#include "engine/faults/instant.h"
+#include "engine/faults/selector.h"
 
 namespace orrery {
 
 class FaultEffects;
 struct FaultHit;
-struct GroupVersion;  // faults/rollout_control.h
+struct GroupVersion;  // engine/faults/rollout_control.h
 
 struct FaultSchedule {
   enum class Kind : std::uint8_t { at, at_window, every, during };
@@ -38,7 +38,7 @@ enum class FaultImpact : std::uint8_t { indirect, stops, cuts, fails, slows, loa
 // Undoes what one strike of a fault has done; empty where there is nothing to undo.
 using FaultUndo = std::function<void()>;
 
-struct CommandOffers;  // faults/command_offers.h
+struct CommandOffers;  // engine/faults/command_offers.h
 
 // What a fault can do. One row a verb; parameters are the verb's own options.
 struct FaultVerb {
@@ -85,7 +85,7 @@ inline const Parameters kNoOptions;  // of a verb that has none of its own
 bool runs(const FaultEffects& effects, NodeId node);
 bool is_any(const FaultEffects& effects, NodeId node);
 
-// Those that every node can be hit by. The orders of patterns stand with them: kit/pattern.h has all.
+// Those that every node can be hit by. The orders of patterns stand with them: parts/kit/pattern.h has all.
 std::span<const FaultVerb> general_verbs();
 const FaultVerb* find_general_verb(NameId name);  // nullptr where there is none
 inline constexpr Name kDriftVerb{"drift"}, kIsolateVerb{"isolate"}, kStartVerb{"start"};

@@ -1,6 +1,6 @@
-#include "faults/fault_contacts.h"
+#include "engine/faults/fault_contacts.h"
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-#include "core/world_control.h"
+#include "base/core/world_control.h"
 
 namespace orrery {
 

@@ -1,9 +1,9 @@
-#include "faults/fault_effects.h"
+#include "engine/faults/fault_effects.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/supervised_process.h"
+#include "base/core/supervised_process.h"
 
 namespace orrery {
 

@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/observed.h"
-#include "core/world_control.h"
-#include "faults/fault.h"
-#include "faults/fault_contacts.h"
+#include "base/core/observed.h"
+#include "base/core/world_control.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/fault_contacts.h"
 
 namespace orrery {
 

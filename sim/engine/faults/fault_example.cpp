@@ -1,4 +1,4 @@
-#include "faults/fault_example.h"
+#include "engine/faults/fault_example.h"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "faults/fault.h"
+#include "engine/faults/fault.h"
 
 namespace orrery {
 

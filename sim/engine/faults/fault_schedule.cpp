@@ -1,4 +1,4 @@
-#include "faults/fault_schedule.h"
+#include "engine/faults/fault_schedule.h"
 
 #include <algorithm>
 #include <set>
@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "core/log_holds.h"
-#include "core/supervised_process.h"
-#include "core/value_text.h"
-#include "faults/fault_strikes.h"
-#include "faults/heal.h"
+#include "base/core/log_holds.h"
+#include "base/core/supervised_process.h"
+#include "base/core/value_text.h"
+#include "engine/faults/fault_strikes.h"
+#include "engine/faults/heal.h"
 
 namespace orrery {
 

@@ -11,11 +11,11 @@
 #include <tuple>
 #include <vector>
 
-#include "core/random.h"
-#include "core/world_control.h"
-#include "faults/fault.h"
-#include "faults/fault_effects.h"
-#include "faults/fault_times.h"
+#include "base/core/random.h"
+#include "base/core/world_control.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/fault_effects.h"
+#include "engine/faults/fault_times.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "faults/fault_strikes.h"
+#include "engine/faults/fault_strikes.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "faults/fault_effects.h"
+#include "engine/faults/fault_effects.h"
 
 namespace orrery {
 

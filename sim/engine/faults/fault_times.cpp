@@ -1,13 +1,13 @@
-#include "faults/fault_times.h"
+#include "engine/faults/fault_times.h"
 
 #include <algorithm>
 #include <functional>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/random.h"
-#include "core/value_text.h"
+#include "base/core/check.h"
+#include "base/core/random.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

@@ -12,8 +12,8 @@
 
 #include <tl/expected.hpp>
 
-#include "core/time.h"
-#include "faults/fault.h"
+#include "base/core/time.h"
+#include "engine/faults/fault.h"
 
 namespace orrery {
 

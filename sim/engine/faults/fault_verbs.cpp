@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <array>
 
-#include "faults/command_offers.h"
-#include "faults/fault.h"
-#include "faults/fault_strikes.h"
-#include "faults/heal.h"
-#include "faults/rolling_restart.h"
+#include "engine/faults/command_offers.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/fault_strikes.h"
+#include "engine/faults/heal.h"
+#include "engine/faults/rolling_restart.h"
 
 namespace orrery {
 

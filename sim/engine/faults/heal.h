@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "faults/fault.h"
+#include "engine/faults/fault.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "faults/nemesis.h"
+#include "engine/faults/nemesis.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/distribution.h"
-#include "core/random.h"
-#include "core/value_text.h"
-#include "faults/nemesis_reach.h"
+#include "base/core/check.h"
+#include "base/core/distribution.h"
+#include "base/core/random.h"
+#include "base/core/value_text.h"
+#include "engine/faults/nemesis_reach.h"
 
 namespace orrery {
 

@@ -13,10 +13,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/parameters.h"
-#include "faults/fault.h"
-#include "faults/instant.h"
-#include "faults/selector.h"
+#include "base/core/parameters.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/instant.h"
+#include "engine/faults/selector.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // What a nemesis can be told, and the profiles that tell it.
 #include <algorithm>
 
-#include "faults/nemesis.h"
+#include "engine/faults/nemesis.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "faults/nemesis.h"
+#include "engine/faults/nemesis.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "faults/rolling_restart.h"
+#include "engine/faults/rolling_restart.h"
 
 #include <memory>
 
-#include "faults/rollout_control.h"
+#include "engine/faults/rollout_control.h"
 
 namespace orrery {
 

@@ -1,9 +1,9 @@
 // Restarts nodes one after another, as an upgrade of a cluster does: at fixed times, or at the pace of a supervisor.
 #pragma once
 
-#include "core/parameters.h"
-#include "faults/fault.h"
-#include "faults/fault_effects.h"
+#include "base/core/parameters.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/fault_effects.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "faults/selector.h"
+#include "engine/faults/selector.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -7,11 +7,11 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/observed.h"
-#include "core/random.h"
-#include "core/value_text.h"
-#include "core/world_control.h"
+#include "base/core/ids.h"
+#include "base/core/observed.h"
+#include "base/core/random.h"
+#include "base/core/value_text.h"
+#include "base/core/world_control.h"
 
 namespace orrery {
 

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "faults/selector.h"
-#include "text/quoted.h"
+#include "base/text/quoted.h"
+#include "engine/faults/selector.h"
 
 namespace orrery {
 

@@ -1,16 +1,16 @@
-// What an ambassador shows of itself, beside what it shows as one who calls (services/calls/call_events.h). In every event
+// What an ambassador shows of itself, beside what it shows as one who calls (parts/calls/call_events.h). In every event
 // a is the number of the client's operation and c that client, where nothing else is said.
 #pragma once
 
 #include <cstddef>
 #include <optional>
 
-#include "core/context.h"
-#include "faults/fault_effects.h"
-#include "services/calls/call_events.h"
-#include "services/calls/caller_resets.h"
-#include "services/protocol/health_probe.h"
-#include "services/protocol/service_events.h"
+#include "base/core/context.h"
+#include "engine/faults/fault_effects.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/caller_resets.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery::ambassador {
 

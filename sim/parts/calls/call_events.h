@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/context.h"
-#include "kit/client_records.h"
-#include "services/calls/breaker/breaker_events.h"
+#include "base/core/context.h"
+#include "parts/calls/breaker/breaker_events.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery::calls {
 

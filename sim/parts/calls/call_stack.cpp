@@ -1,13 +1,13 @@
-#include "services/calls/call_stack.h"
-#include "kit/system_graph.h"
+#include "parts/calls/call_stack.h"
+#include "parts/kit/system_graph.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "services/calls/policies.h"
-#include "services/calls/policies/host_admission.h"
-#include "services/calls/policies/isolation.h"
+#include "parts/calls/policies.h"
+#include "parts/calls/policies/host_admission.h"
+#include "parts/calls/policies/isolation.h"
 
 namespace orrery {
 

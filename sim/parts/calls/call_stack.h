@@ -1,4 +1,4 @@
-// The policies of one call, put together: what services/calls/policies.h declares, as the settings that a caller
+// The policies of one call, put together: what parts/calls/policies.h declares, as the settings that a caller
 // carries out (caller.h). The members stand in the order in which they enclose one another, outermost first;
 // policy_order.h says what of it can be changed.
 #pragma once
@@ -9,21 +9,21 @@
 #include <string>
 #include <vector>
 
-#include "core/parameters.h"
-#include "services/calls/breaker/breaker_settings.h"
-#include "services/calls/policies/adaptive_throttle.h"
-#include "services/calls/policies/balancer.h"
-#include "services/calls/policies/bulkhead.h"
-#include "services/calls/policies/cache.h"
-#include "services/calls/policies/failure.h"
-#include "services/calls/policies/hedge.h"
-#include "services/calls/policies/max_fails.h"
-#include "services/calls/policies/outlier_detection.h"
-#include "services/calls/policies/rate_limit.h"
-#include "services/calls/policies/retry_budget.h"
-#include "services/calls/policy_order.h"
-#include "services/calls/retry.h"
-#include "services/protocol/consistency.h"
+#include "base/core/parameters.h"
+#include "parts/calls/breaker/breaker_settings.h"
+#include "parts/calls/policies/adaptive_throttle.h"
+#include "parts/calls/policies/balancer.h"
+#include "parts/calls/policies/bulkhead.h"
+#include "parts/calls/policies/cache.h"
+#include "parts/calls/policies/failure.h"
+#include "parts/calls/policies/hedge.h"
+#include "parts/calls/policies/max_fails.h"
+#include "parts/calls/policies/outlier_detection.h"
+#include "parts/calls/policies/rate_limit.h"
+#include "parts/calls/policies/retry_budget.h"
+#include "parts/calls/policy_order.h"
+#include "parts/calls/retry.h"
+#include "parts/protocol/consistency.h"
 
 namespace orrery {
 

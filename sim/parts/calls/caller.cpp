@@ -1,27 +1,27 @@
-#include "services/calls/caller.h"
+#include "parts/calls/caller.h"
 
 #include <algorithm>
 #include <numeric>
 #include <utility>
 
-#include "core/check.h"
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
-#include "services/calls/call_events.h"
-#include "services/calls/held_connections.h"
-#include "services/calls/policies/host_admission.h"
-#include "services/calls/policies/isolation.h"
-#include "services/calls/policies/zone_preference.h"
-#include "services/calls/spans.h"
-#include "services/data/accounts.h"
-#include "services/data/journal.h"
-#include "services/data/orders.h"
-#include "services/protocol/bulk_rows.h"
-#include "services/protocol/fence.h"
-#include "services/protocol/handshake.h"
-#include "services/protocol/operation_verbs.h"
-#include "services/protocol/renew.h"
-#include "services/protocol/timer_key.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/held_connections.h"
+#include "parts/calls/policies/host_admission.h"
+#include "parts/calls/policies/isolation.h"
+#include "parts/calls/policies/zone_preference.h"
+#include "parts/calls/spans.h"
+#include "parts/data/accounts.h"
+#include "parts/data/journal.h"
+#include "parts/data/orders.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/bulk_rows.h"
+#include "parts/protocol/fence.h"
+#include "parts/protocol/handshake.h"
+#include "parts/protocol/operation_verbs.h"
+#include "parts/protocol/renew.h"
+#include "parts/protocol/timer_key.h"
 
 namespace orrery {
 

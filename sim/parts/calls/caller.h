@@ -29,17 +29,17 @@
 #include <string>
 #include <vector>
 
-#include "core/context.h"
-#include "core/flat_table.h"
-#include "core/parameters.h"
-#include "core/slab.h"
-#include "core/span.h"
-#include "services/calls/breaker/breaker_board.h"
-#include "services/calls/call_stack.h"
-#include "services/calls/endpoint_watch.h"
-#include "services/calls/tcp_connect.h"
-#include "services/calls/upstream_limits.h"
-#include "services/protocol/service_call.h"
+#include "base/core/context.h"
+#include "base/core/flat_table.h"
+#include "base/core/parameters.h"
+#include "base/core/slab.h"
+#include "base/core/span.h"
+#include "parts/calls/breaker/breaker_board.h"
+#include "parts/calls/call_stack.h"
+#include "parts/calls/endpoint_watch.h"
+#include "parts/calls/tcp_connect.h"
+#include "parts/calls/upstream_limits.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery {
 

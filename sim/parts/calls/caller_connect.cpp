@@ -4,12 +4,12 @@
 #include <limits>
 #include <utility>
 
-#include "core/check.h"
-#include "services/calls/call_events.h"
-#include "services/calls/caller.h"
-#include "services/calls/connect_timer.h"
-#include "services/calls/held_connections.h"
-#include "services/calls/spans.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/caller.h"
+#include "parts/calls/connect_timer.h"
+#include "parts/calls/held_connections.h"
+#include "parts/calls/spans.h"
 
 namespace orrery {
 

@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "services/calls/call_events.h"
-#include "services/calls/caller.h"
-#include "services/calls/policies/host_admission.h"
-#include "services/calls/policies/zone_preference.h"
-#include "services/calls/spans.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/caller.h"
+#include "parts/calls/policies/host_admission.h"
+#include "parts/calls/policies/zone_preference.h"
+#include "parts/calls/spans.h"
 
 namespace orrery {
 

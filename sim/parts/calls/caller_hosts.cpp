@@ -1,11 +1,11 @@
 // Which instances a caller chooses among: those of the endpoint list, and of these the ones in its zone.
 #include <algorithm>
 
-#include "core/check.h"
-#include "services/calls/call_events.h"
-#include "services/calls/caller.h"
-#include "services/calls/policies/host_admission.h"
-#include "services/calls/policies/zone_preference.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/caller.h"
+#include "parts/calls/policies/host_admission.h"
+#include "parts/calls/policies/zone_preference.h"
 
 namespace orrery {
 

@@ -1,9 +1,9 @@
 // Attempts that keep a thread after their timeout (policies/isolation.h).
-#include "core/check.h"
-#include "services/calls/call_events.h"
-#include "services/calls/caller.h"
-#include "services/calls/policies/isolation.h"
-#include "services/calls/spans.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/caller.h"
+#include "parts/calls/policies/isolation.h"
+#include "parts/calls/spans.h"
 
 namespace orrery {
 

@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
-#include "services/calls/call_events.h"
-#include "services/calls/caller.h"
-#include "services/calls/policies/host_admission.h"
-#include "services/calls/spans.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/caller.h"
+#include "parts/calls/policies/host_admission.h"
+#include "parts/calls/spans.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
 // Besides a crash, two things make a caller discard its breakers and ejections. Neither has a Record for each of them.
 #pragma once
 
-#include "core/record.h"
-#include "services/calls/call_events.h"
+#include "base/core/record.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery::calls {
 

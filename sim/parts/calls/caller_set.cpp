@@ -1,12 +1,12 @@
-#include "services/calls/caller_set.h"
+#include "parts/calls/caller_set.h"
 
 #include <algorithm>
 #include <string>
 
-#include "core/check.h"
-#include "faults/fault_effects.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
+#include "base/core/check.h"
+#include "engine/faults/fault_effects.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
 
 namespace orrery {
 

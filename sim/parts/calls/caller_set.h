@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "services/calls/caller.h"
+#include "parts/calls/caller.h"
 
 namespace orrery {
 

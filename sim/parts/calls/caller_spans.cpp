@@ -1,8 +1,8 @@
 // What a caller reports to the call log.
 #include <algorithm>
 
-#include "services/calls/caller.h"
-#include "services/calls/spans.h"
+#include "parts/calls/caller.h"
+#include "parts/calls/spans.h"
 
 namespace orrery {
 

@@ -2,14 +2,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
-#include "services/calls/call_events.h"
-#include "services/calls/caller.h"
-#include "services/calls/held_connections.h"
-#include "services/calls/policies/host_admission.h"
-#include "services/calls/policies/isolation.h"
-#include "services/calls/policies/zone_preference.h"
-#include "services/calls/reasons.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/caller.h"
+#include "parts/calls/held_connections.h"
+#include "parts/calls/policies/host_admission.h"
+#include "parts/calls/policies/isolation.h"
+#include "parts/calls/policies/zone_preference.h"
+#include "parts/calls/reasons.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // The timer of a caller's connection request, and the events of failed connections.
 #pragma once
 
-#include "services/calls/call_events.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery::calls {
 

@@ -1,9 +1,9 @@
-#include "services/calls/endpoint_watch.h"
+#include "parts/calls/endpoint_watch.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/endpoint_list.h"
+#include "base/core/endpoint_list.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
 // How a node tells the call log that a timeout has expired. A finding names a timeout only if it was reported so.
 #pragma once
 
-#include "core/call_log.h"
-#include "core/context.h"
+#include "base/core/call_log.h"
+#include "base/core/context.h"
 
 namespace orrery::spans {
 

@@ -1,8 +1,8 @@
-#include "services/calls/held_connections.h"
+#include "parts/calls/held_connections.h"
 
 #include <algorithm>
 
-#include "services/calls/call_events.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <map>
 
-#include "core/context.h"
+#include "base/core/context.h"
 
 namespace orrery {
 

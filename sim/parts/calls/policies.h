@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
-#include "core/parameters.h"
-#include "services/calls/retry.h"
+#include "base/core/parameters.h"
+#include "parts/calls/retry.h"
 
 namespace orrery {
 

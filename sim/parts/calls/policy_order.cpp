@@ -1,13 +1,13 @@
-#include "services/calls/policy_order.h"
+#include "parts/calls/policy_order.h"
 
 #include <algorithm>
 #include <vector>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
-#include "text/words.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
 
 namespace orrery {
 

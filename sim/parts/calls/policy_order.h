@@ -14,7 +14,7 @@
 #include <string>
 #include <string_view>
 
-#include "services/calls/policies/rows.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery {
 

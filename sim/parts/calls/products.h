@@ -1,7 +1,7 @@
 // The libraries and proxies that the call policies follow.
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // Reasons in the call log for which a node records no event.
 #pragma once
 
-#include "services/calls/spans.h"
+#include "parts/calls/spans.h"
 
 namespace orrery::spans {
 

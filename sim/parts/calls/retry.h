@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/parameters.h"
-#include "core/random.h"
-#include "core/time.h"
+#include "base/core/parameters.h"
+#include "base/core/random.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -1,6 +1,6 @@
-#include "services/calls/spans.h"
+#include "parts/calls/spans.h"
 
-#include "services/calls/policies/failure.h"
+#include "parts/calls/policies/failure.h"
 
 namespace orrery::spans {
 

@@ -1,14 +1,14 @@
-// How nodes report to the call log (core/call_log.h). Nothing here has an effect in a run that keeps no log.
+// How nodes report to the call log (base/core/call_log.h). Nothing here has an effect in a run that keeps no log.
 #pragma once
 
 #include <utility>
 
-#include "core/call_log.h"
-#include "core/context.h"
-#include "services/calls/call_events.h"
-#include "services/data/state_machine.h"
-#include "services/protocol/service_call.h"
-#include "services/protocol/service_events.h"
+#include "base/core/call_log.h"
+#include "base/core/context.h"
+#include "parts/calls/call_events.h"
+#include "parts/data/state_machine.h"
+#include "parts/protocol/service_call.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery::spans {
 

@@ -1,6 +1,6 @@
-#include "services/calls/step_draws.h"
+#include "parts/calls/step_draws.h"
 
-#include "kit/store_operations.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery::steps {
 

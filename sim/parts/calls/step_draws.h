@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <span>
 
-#include "kit/steps.h"
-#include "services/data/journal.h"
-#include "services/protocol/service_call.h"
+#include "parts/data/journal.h"
+#include "parts/kit/steps.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery::steps {
 

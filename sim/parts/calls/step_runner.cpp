@@ -1,17 +1,17 @@
-#include "services/calls/step_runner.h"
+#include "parts/calls/step_runner.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "kit/system_graph.h"
-#include "services/calls/call_events.h"
-#include "services/calls/spans.h"
-#include "services/calls/step_draws.h"
-#include "services/data/journal.h"
-#include "services/protocol/fencing_token.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/stretched.h"
-#include "services/protocol/timer_key.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/spans.h"
+#include "parts/calls/step_draws.h"
+#include "parts/data/journal.h"
+#include "parts/kit/system_graph.h"
+#include "parts/protocol/fencing_token.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/stretched.h"
+#include "parts/protocol/timer_key.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-// Executes the steps (kit/steps.h) of requests or events, any number of them at once.
+// Executes the steps (parts/kit/steps.h) of requests or events, any number of them at once.
 //
 // A step that does not succeed ends the handler, unless its reaction ignores that. The steps of its reaction are made,
 // and then the `undo` of each earlier step that may have had an effect, the latest first.
@@ -13,12 +13,12 @@
 #include <span>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/ring.h"
-#include "core/slab.h"
-#include "kit/steps.h"
-#include "services/calls/caller_set.h"
-#include "services/data/journal.h"
+#include "base/core/flat_table.h"
+#include "base/core/ring.h"
+#include "base/core/slab.h"
+#include "parts/calls/caller_set.h"
+#include "parts/data/journal.h"
+#include "parts/kit/steps.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
 // What the call of a step carries.
 #pragma once
 
-#include "kit/steps.h"
-#include "kit/store_operations.h"
-#include "services/calls/caller.h"
-#include "services/data/orders.h"
+#include "parts/calls/caller.h"
+#include "parts/data/orders.h"
+#include "parts/kit/steps.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 

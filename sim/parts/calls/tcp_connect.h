@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/context.h"
+#include "base/core/context.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "services/calls/upstream_limits.h"
+#include "parts/calls/upstream_limits.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -13,7 +13,7 @@
 
 #include <boost/container/flat_map.hpp>
 
-#include "core/node.h"
+#include "base/core/node.h"
 
 namespace orrery {
 

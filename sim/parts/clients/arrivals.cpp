@@ -1,4 +1,4 @@
-#include "services/clients/arrivals.h"
+#include "parts/clients/arrivals.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

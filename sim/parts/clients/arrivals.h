@@ -9,11 +9,11 @@
 #include <optional>
 #include <variant>
 
-#include "core/distribution.h"
-#include "core/form.h"
-#include "core/random.h"
-#include "core/time.h"
-#include "core/trace.h"
+#include "base/core/distribution.h"
+#include "base/core/form.h"
+#include "base/core/random.h"
+#include "base/core/time.h"
+#include "base/core/trace.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
-#include "services/clients/client.h"
+#include "parts/clients/client.h"
 
 #include <fmt/format.h>
 
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/data/journal.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/data/journal.h"
 
 namespace orrery {
 

@@ -18,13 +18,13 @@
 #include <string_view>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
-#include "services/calls/caller_set.h"
-#include "services/calls/policies.h"
-#include "services/clients/client_target.h"
-#include "services/clients/pacer.h"
-#include "services/clients/workload.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/calls/caller_set.h"
+#include "parts/calls/policies.h"
+#include "parts/clients/client_target.h"
+#include "parts/clients/pacer.h"
+#include "parts/clients/workload.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 // (Record::a of `invoked`).
 #pragma once
 
-#include "services/calls/call_events.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery::client {
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <span>
 
-#include "core/check.h"
-#include "core/ids.h"
+#include "base/core/check.h"
+#include "base/core/ids.h"
 
 namespace orrery {
 

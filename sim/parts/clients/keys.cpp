@@ -1,9 +1,9 @@
-#include "services/clients/keys.h"
+#include "parts/clients/keys.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <variant>
 
-#include "core/form.h"
-#include "core/random.h"
-#include "services/clients/keys_zipf.h"
+#include "base/core/form.h"
+#include "base/core/random.h"
+#include "parts/clients/keys_zipf.h"
 
 namespace orrery {
 

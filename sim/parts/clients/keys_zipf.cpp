@@ -1,11 +1,11 @@
-#include "services/clients/keys_zipf.h"
+#include "parts/clients/keys_zipf.h"
 
 #include <sleef.h>
 
 #include <algorithm>
 #include <cmath>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

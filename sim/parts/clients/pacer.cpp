@@ -1,10 +1,10 @@
-#include "services/clients/pacer.h"
+#include "parts/clients/pacer.h"
 
 #include <algorithm>
 
-#include "services/clients/client_events.h"
-#include "services/clients/workload.h"
-#include "services/protocol/timer_key.h"
+#include "parts/clients/client_events.h"
+#include "parts/clients/workload.h"
+#include "parts/protocol/timer_key.h"
 
 namespace orrery {
 

@@ -7,8 +7,8 @@
 #include <map>
 #include <optional>
 
-#include "core/context.h"
-#include "services/clients/arrivals.h"
+#include "base/core/context.h"
+#include "parts/clients/arrivals.h"
 
 namespace orrery {
 

@@ -1,14 +1,14 @@
-#include "services/clients/request_client.h"
+#include "parts/clients/request_client.h"
 
 #include <algorithm>
 
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
-#include "services/calls/call_events.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/clients/workload.h"
-#include "services/data/journal.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/clients/workload.h"
+#include "parts/data/journal.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 

@@ -17,13 +17,13 @@
 #include <string_view>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/message_size.h"
-#include "core/node.h"
-#include "core/parameters.h"
-#include "services/calls/caller_set.h"
-#include "services/clients/keys.h"
-#include "services/clients/pacer.h"
+#include "base/core/flat_table.h"
+#include "base/core/message_size.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/calls/caller_set.h"
+#include "parts/clients/keys.h"
+#include "parts/clients/pacer.h"
 
 namespace orrery {
 

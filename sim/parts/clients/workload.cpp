@@ -1,4 +1,4 @@
-#include "services/clients/workload.h"
+#include "parts/clients/workload.h"
 
 namespace orrery {
 

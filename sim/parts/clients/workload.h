@@ -4,14 +4,14 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/context.h"
-#include "core/message_size.h"
-#include "core/parameters.h"
-#include "kit/client_records.h"
-#include "services/clients/arrivals.h"
-#include "services/clients/client_events.h"
-#include "services/clients/keys.h"
-#include "services/protocol/operation.h"
+#include "base/core/context.h"
+#include "base/core/message_size.h"
+#include "base/core/parameters.h"
+#include "parts/clients/arrivals.h"
+#include "parts/clients/client_events.h"
+#include "parts/clients/keys.h"
+#include "parts/kit/client_records.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery {
 

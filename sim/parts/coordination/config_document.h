@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery::config {
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::config {
 

@@ -1,12 +1,12 @@
-#include "services/coordination/config_watcher.h"
+#include "parts/coordination/config_watcher.h"
 
 #include <deque>
 #include <iterator>
 #include <utility>
 
-#include "services/coordination/config_document.h"
-#include "services/coordination/config_events.h"
-#include "services/coordination/config_settings.h"
+#include "parts/coordination/config_document.h"
+#include "parts/coordination/config_events.h"
+#include "parts/coordination/config_settings.h"
 
 namespace orrery::config {
 

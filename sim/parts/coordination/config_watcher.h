@@ -5,8 +5,8 @@
 #include <memory>
 #include <string>
 
-#include "kit/node_kind.h"
-#include "services/coordination/coordination_client.h"
+#include "parts/coordination/coordination_client.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::config {
 

@@ -1,10 +1,10 @@
-#include "services/coordination/coordination_client.h"
+#include "parts/coordination/coordination_client.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
-#include "kit/node_kind.h"
+#include "base/core/check.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::coordination {
 

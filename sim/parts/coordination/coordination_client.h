@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
-#include "core/context.h"
-#include "kit/system_graph.h"
-#include "services/coordination/coordination_messages.h"
-#include "services/coordination/zookeeper_watches.h"
+#include "base/core/context.h"
+#include "parts/coordination/coordination_messages.h"
+#include "parts/coordination/zookeeper_watches.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::coordination {
 

@@ -1,4 +1,4 @@
-#include "services/coordination/coordination_messages.h"
+#include "parts/coordination/coordination_messages.h"
 
 #include <iterator>
 

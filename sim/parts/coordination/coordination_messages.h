@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <variant>
 
-#include "core/message.h"
-#include "services/coordination/etcd_api.h"
-#include "services/coordination/zookeeper_api.h"
+#include "base/core/message.h"
+#include "parts/coordination/etcd_api.h"
+#include "parts/coordination/zookeeper_api.h"
 
 namespace orrery::coordination {
 

@@ -1,10 +1,10 @@
-// Which groups check the fencing tokens of writes (services/protocol/fencing_token.h).
+// Which groups check the fencing tokens of writes (parts/protocol/fencing_token.h).
 #pragma once
 
 #include <algorithm>
 #include <string_view>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery::zookeeper {
 

@@ -1,4 +1,4 @@
-#include "services/coordination/zookeeper_watches.h"
+#include "parts/coordination/zookeeper_watches.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "services/coordination/zookeeper_api.h"
+#include "parts/coordination/zookeeper_api.h"
 
 namespace orrery::zookeeper {
 

@@ -1,4 +1,4 @@
-#include "services/data/accounts.h"
+#include "parts/data/accounts.h"
 
 #include <algorithm>
 

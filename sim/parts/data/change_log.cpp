@@ -1,12 +1,12 @@
-#include "services/data/change_log.h"
+#include "parts/data/change_log.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/log_holds.h"
-#include "kit/node_kind.h"
-#include "services/data/journal.h"
-#include "services/protocol/store_events.h"
+#include "base/core/log_holds.h"
+#include "parts/data/journal.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/store_events.h"
 
 namespace orrery {
 

@@ -9,8 +9,8 @@
 #include <span>
 #include <vector>
 
-#include "kit/system_graph.h"
-#include "services/data/feed.h"
+#include "parts/data/feed.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

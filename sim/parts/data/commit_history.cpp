@@ -1,12 +1,12 @@
-#include "services/data/commit_history.h"
+#include "parts/data/commit_history.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "services/data/accounts.h"
-#include "services/data/orders.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
+#include "base/core/check.h"
+#include "parts/data/accounts.h"
+#include "parts/data/orders.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/store_events.h"
 
 namespace orrery {
 

@@ -16,9 +16,9 @@
 #include <span>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/sink.h"
-#include "services/data/state_machine.h"
+#include "base/core/flat_table.h"
+#include "base/core/sink.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery {
 

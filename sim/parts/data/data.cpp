@@ -1,10 +1,10 @@
-#include "services/data/data.h"
+#include "parts/data/data.h"
 
 #include <algorithm>
 
-#include "services/protocol/bulk_rows.h"
-#include "services/protocol/fence.h"
-#include "services/protocol/fencing_token.h"
+#include "parts/protocol/bulk_rows.h"
+#include "parts/protocol/fence.h"
+#include "parts/protocol/fencing_token.h"
 
 namespace orrery {
 

@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "services/data/effects.h"
-#include "services/data/state_machine.h"
+#include "parts/data/effects.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "services/data/delivery.h"
+#include "parts/data/delivery.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

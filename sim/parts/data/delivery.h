@@ -17,9 +17,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/parameters.h"
-#include "core/ring.h"
-#include "core/time.h"
+#include "base/core/parameters.h"
+#include "base/core/ring.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

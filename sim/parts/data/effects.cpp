@@ -1,4 +1,4 @@
-#include "services/data/effects.h"
+#include "parts/data/effects.h"
 
 #include <algorithm>
 #include <utility>

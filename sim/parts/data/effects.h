@@ -7,11 +7,11 @@
 #include <optional>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/packed_rows.h"
-#include "core/ring.h"
-#include "services/data/state_machine.h"
-#include "services/protocol/service_call.h"
+#include "base/core/ids.h"
+#include "base/core/packed_rows.h"
+#include "base/core/ring.h"
+#include "parts/data/state_machine.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery {
 

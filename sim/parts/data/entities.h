@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "services/data/state_machine.h"
-#include "services/protocol/digest.h"
+#include "parts/data/state_machine.h"
+#include "parts/protocol/digest.h"
 
 namespace orrery {
 

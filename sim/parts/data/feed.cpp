@@ -1,8 +1,8 @@
-#include "services/data/feed.h"
+#include "parts/data/feed.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -12,8 +12,8 @@
 #include <span>
 #include <vector>
 
-#include "core/context.h"
-#include "services/data/state_machine.h"
+#include "base/core/context.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery {
 

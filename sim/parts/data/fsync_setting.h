@@ -1,7 +1,7 @@
 // The setting of stores whose products can run without fsync. The engine's disk applies it.
 #pragma once
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery {
 

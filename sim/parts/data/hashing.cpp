@@ -1,4 +1,4 @@
-#include "services/data/hashing.h"
+#include "parts/data/hashing.h"
 
 #include <array>
 #include <bit>

@@ -1,4 +1,4 @@
-// What nodes tell the ledger (sim/ledger): during the run through the Journal, and at its end through the Audit.
+// What nodes tell the ledger (sim/run/ledger): during the run through the Journal, and at its end through the Audit.
 // Neither makes a Record, so neither changes a fingerprint.
 #pragma once
 
@@ -10,11 +10,11 @@
 #include <string_view>
 #include <vector>
 
-#include "core/context.h"
-#include "core/witness.h"
-#include "kit/client_records.h"
-#include "kit/system_graph.h"
-#include "services/data/state_machine.h"
+#include "base/core/context.h"
+#include "base/core/witness.h"
+#include "parts/data/state_machine.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

@@ -1,11 +1,11 @@
-#include "services/data/key_value.h"
+#include "parts/data/key_value.h"
 
 #include <algorithm>
 #include <optional>
 
-#include "services/protocol/bulk_rows.h"
-#include "services/protocol/digest.h"
-#include "services/protocol/fence.h"
+#include "parts/protocol/bulk_rows.h"
+#include "parts/protocol/digest.h"
+#include "parts/protocol/fence.h"
 
 namespace orrery {
 

@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
-#include "services/data/state_machine.h"
+#include "base/core/flat_table.h"
+#include "parts/data/state_machine.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 

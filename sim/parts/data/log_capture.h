@@ -3,8 +3,8 @@
 
 #include <span>
 
-#include "core/context.h"
-#include "kit/node_kind.h"
+#include "base/core/context.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

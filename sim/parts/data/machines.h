@@ -5,10 +5,10 @@
 #include <string_view>
 #include <vector>
 
-#include "core/parameters.h"
-#include "services/data/accounts.h"
-#include "services/data/key_value.h"
-#include "services/data/orders.h"
+#include "base/core/parameters.h"
+#include "parts/data/accounts.h"
+#include "parts/data/key_value.h"
+#include "parts/data/orders.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "services/data/migrator.h"
+#include "parts/data/migrator.h"
 
 #include <algorithm>
 #include <utility>

@@ -16,9 +16,9 @@
 #include <memory>
 #include <vector>
 
-#include "core/context.h"
-#include "services/data/shard_map.h"
-#include "services/data/state_machine.h"
+#include "base/core/context.h"
+#include "parts/data/shard_map.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery {
 

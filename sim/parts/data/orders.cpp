@@ -1,4 +1,4 @@
-#include "services/data/orders.h"
+#include "parts/data/orders.h"
 
 namespace orrery {
 

@@ -11,9 +11,9 @@
 #include <span>
 #include <vector>
 
-#include "core/observed.h"
-#include "kit/client_records.h"
-#include "services/data/entities.h"
+#include "base/core/observed.h"
+#include "parts/data/entities.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery {
 

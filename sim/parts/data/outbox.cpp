@@ -1,9 +1,9 @@
-#include "services/data/outbox.h"
+#include "parts/data/outbox.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "services/data/journal.h"
+#include "parts/data/journal.h"
 
 namespace orrery {
 

@@ -14,8 +14,8 @@
 #include <set>
 #include <vector>
 
-#include "kit/client_records.h"
-#include "services/data/feed.h"
+#include "parts/data/feed.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "services/data/shard_map.h"
+#include "parts/data/shard_map.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -9,8 +9,8 @@
 #include <memory>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/observed.h"
+#include "base/core/ids.h"
+#include "base/core/observed.h"
 
 namespace orrery {
 

@@ -6,8 +6,8 @@
 #include <functional>
 #include <vector>
 
-#include "core/storage.h"
-#include "services/protocol/service_call.h"
+#include "base/core/storage.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery {
 

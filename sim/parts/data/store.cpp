@@ -1,14 +1,14 @@
-#include "services/data/store.h"
+#include "parts/data/store.h"
 
 #include <algorithm>
 #include <limits>
 
-#include "core/log_compaction.h"
-#include "services/data/change_log.h"
-#include "services/data/journal.h"
-#include "services/data/log_capture.h"
-#include "services/protocol/bulk_rows.h"
-#include "services/protocol/store_events.h"
+#include "base/core/log_compaction.h"
+#include "parts/data/change_log.h"
+#include "parts/data/journal.h"
+#include "parts/data/log_capture.h"
+#include "parts/protocol/bulk_rows.h"
+#include "parts/protocol/store_events.h"
 
 namespace orrery {
 

@@ -9,12 +9,12 @@
 #include <span>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "services/data/data.h"
-#include "services/data/feed.h"
-#include "services/data/migrator.h"
-#include "services/data/outbox.h"
-#include "services/data/synced_disk.h"
+#include "base/core/flat_table.h"
+#include "parts/data/data.h"
+#include "parts/data/feed.h"
+#include "parts/data/migrator.h"
+#include "parts/data/outbox.h"
+#include "parts/data/synced_disk.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "services/data/store_copy.h"
+#include "parts/data/store_copy.h"
 
 #include <algorithm>
 
-#include "services/protocol/store_events.h"
+#include "parts/protocol/store_events.h"
 
 namespace orrery {
 

@@ -12,8 +12,8 @@
 #include <memory>
 #include <span>
 
-#include "services/data/migrator.h"
-#include "services/data/store.h"
+#include "parts/data/migrator.h"
+#include "parts/data/store.h"
 
 namespace orrery {
 

@@ -1,6 +1,6 @@
-#include "services/database/change_source.h"
+#include "parts/database/change_source.h"
 
-#include "services/data/log_capture.h"
+#include "parts/data/log_capture.h"
 
 namespace orrery::database {
 

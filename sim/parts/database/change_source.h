@@ -2,9 +2,9 @@
 // read a table of changes, which is replicated with the data and never deleted.
 #pragma once
 
-#include "services/data/feed.h"
-#include "services/data/outbox.h"
-#include "services/database/replica.h"
+#include "parts/data/feed.h"
+#include "parts/data/outbox.h"
+#include "parts/database/replica.h"
 
 namespace orrery::database {
 

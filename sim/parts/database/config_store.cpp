@@ -1,9 +1,9 @@
-#include "services/database/config_store.h"
+#include "parts/database/config_store.h"
 
 #include <fmt/format.h>
 
-#include "core/external_service.h"
-#include "text/words.h"
+#include "base/core/external_service.h"
+#include "base/text/words.h"
 
 namespace orrery::database {
 

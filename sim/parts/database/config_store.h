@@ -2,8 +2,8 @@
 // is an `etcd` group, or else an ExternalService. Patroni's keys `status` and `sync` are one record here.
 #pragma once
 
-#include "services/coordination/coordination_client.h"
-#include "services/database/database_settings.h"
+#include "parts/coordination/coordination_client.h"
+#include "parts/database/database_settings.h"
 
 namespace orrery::database {
 

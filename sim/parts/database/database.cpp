@@ -1,13 +1,13 @@
-#include "services/database/database.h"
+#include "parts/database/database.h"
 
 #include <algorithm>
 
-#include "services/calls/expiry.h"
-#include "services/calls/spans.h"
-#include "services/data/journal.h"
-#include "services/data/machines.h"
-#include "services/protocol/bulk_rows.h"
-#include "services/protocol/fence.h"
+#include "parts/calls/expiry.h"
+#include "parts/calls/spans.h"
+#include "parts/data/journal.h"
+#include "parts/data/machines.h"
+#include "parts/protocol/bulk_rows.h"
+#include "parts/protocol/fence.h"
 
 namespace orrery::database {
 

@@ -9,11 +9,11 @@
 #include <memory>
 #include <optional>
 
-#include "core/node.h"
-#include "core/slab.h"
-#include "services/database/failover.h"
-#include "services/database/primary.h"
-#include "services/server/worker_pool.h"
+#include "base/core/node.h"
+#include "base/core/slab.h"
+#include "parts/database/failover.h"
+#include "parts/database/primary.h"
+#include "parts/server/worker_pool.h"
 
 namespace orrery::database {
 

@@ -1,7 +1,7 @@
 // The fields, events and admin commands of a replicated database.
 #pragma once
 
-#include "core/context.h"
+#include "base/core/context.h"
 
 namespace orrery::database {
 

@@ -1,15 +1,15 @@
-#include "services/database/database_kind.h"
+#include "parts/database/database_kind.h"
 
-#include "faults/command_offers.h"
-#include "faults/fault_effects.h"
-#include "kit/linearizability.h"
-#include "kit/nothing_lost.h"
-#include "services/data/machines.h"
-#include "services/database/database.h"
-#include "services/database/exclusion.h"
-#include "services/events/feed_source.h"
-#include "services/protocol/health_probe.h"
-#include "services/protocol/store_events.h"
+#include "engine/faults/command_offers.h"
+#include "engine/faults/fault_effects.h"
+#include "parts/data/machines.h"
+#include "parts/database/database.h"
+#include "parts/database/exclusion.h"
+#include "parts/events/feed_source.h"
+#include "parts/kit/linearizability.h"
+#include "parts/kit/nothing_lost.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/protocol/store_events.h"
 
 namespace orrery::database {
 

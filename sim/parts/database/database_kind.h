@@ -1,9 +1,9 @@
 // The node kind `database`, with its metrics and admin commands.
 #pragma once
 
-#include "faults/fault.h"
-#include "kit/metric.h"
-#include "kit/node_kind.h"
+#include "engine/faults/fault.h"
+#include "parts/kit/metric.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::database {
 

@@ -2,8 +2,8 @@
 // the log.
 #pragma once
 
-#include "services/database/replication_slots.h"
-#include "services/database/write_ahead_log.h"
+#include "parts/database/replication_slots.h"
+#include "parts/database/write_ahead_log.h"
 
 namespace orrery::database {
 

@@ -1,9 +1,9 @@
 #include <algorithm>
 #include <map>
 
-#include "kit/measure_events.h"
-#include "services/database/database_events.h"
-#include "services/database/database_kind.h"
+#include "parts/database/database_events.h"
+#include "parts/database/database_kind.h"
+#include "parts/kit/measure_events.h"
 
 namespace orrery::database {
 

@@ -1,14 +1,14 @@
-#include "services/database/database_settings.h"
+#include "parts/database/database_settings.h"
 
 #include <algorithm>
 #include <limits>
 
 #include <fmt/format.h>
 
-#include "services/data/fsync_setting.h"
-#include "services/data/machines.h"
-#include "services/protocol/reset_after.h"
-#include "services/server/server.h"
+#include "parts/data/fsync_setting.h"
+#include "parts/data/machines.h"
+#include "parts/protocol/reset_after.h"
+#include "parts/server/server.h"
 
 namespace orrery::database {
 

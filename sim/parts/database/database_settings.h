@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "core/parameters.h"
-#include "kit/system_graph.h"
+#include "base/core/parameters.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::database {
 

@@ -1,12 +1,12 @@
-#include "services/database/exclusion.h"
+#include "parts/database/exclusion.h"
 
 #include <algorithm>
 
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
-#include "kit/system_graph.h"
-#include "text/words.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::database {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "core/context.h"
-#include "core/parameters.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
 
 namespace orrery::database {
 

@@ -1,4 +1,4 @@
-#include "services/database/failover.h"
+#include "parts/database/failover.h"
 
 #include <algorithm>
 

@@ -10,9 +10,9 @@
 #include <map>
 #include <optional>
 
-#include "services/database/database_events.h"
-#include "services/database/database_messages.h"
-#include "services/database/replica.h"
+#include "parts/database/database_events.h"
+#include "parts/database/database_messages.h"
+#include "parts/database/replica.h"
 
 namespace orrery::database {
 

@@ -1,7 +1,7 @@
 // How a tool reads the replication lag of a database, as from pg_stat_replication. Only a primary responds.
 #pragma once
 
-#include "core/message.h"
+#include "base/core/message.h"
 
 namespace orrery::database {
 

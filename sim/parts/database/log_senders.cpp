@@ -1,8 +1,8 @@
-#include "services/database/log_senders.h"
+#include "parts/database/log_senders.h"
 
 #include <algorithm>
 
-#include "services/database/database_events.h"
+#include "parts/database/database_events.h"
 
 namespace orrery::database {
 

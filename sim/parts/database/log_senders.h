@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "services/database/database_messages.h"
-#include "services/database/lag_query.h"
-#include "services/database/replica.h"
+#include "parts/database/database_messages.h"
+#include "parts/database/lag_query.h"
+#include "parts/database/replica.h"
 
 namespace orrery::database {
 

@@ -7,7 +7,7 @@
 #include <iterator>
 #include <vector>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::database {
 

@@ -1,13 +1,13 @@
-#include "services/database/primary.h"
+#include "parts/database/primary.h"
 
 #include <algorithm>
 
-#include "services/calls/reasons.h"
-#include "services/data/change_log.h"
-#include "services/data/journal.h"
-#include "services/database/database_events.h"
-#include "services/protocol/bulk_rows.h"
-#include "services/protocol/store_events.h"
+#include "parts/calls/reasons.h"
+#include "parts/data/change_log.h"
+#include "parts/data/journal.h"
+#include "parts/database/database_events.h"
+#include "parts/protocol/bulk_rows.h"
+#include "parts/protocol/store_events.h"
 
 namespace orrery::database {
 

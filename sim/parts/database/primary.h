@@ -5,9 +5,9 @@
 
 #include <deque>
 
-#include "services/database/change_source.h"
-#include "services/database/log_senders.h"
-#include "services/server/server.h"
+#include "parts/database/change_source.h"
+#include "parts/database/log_senders.h"
+#include "parts/server/server.h"
 
 namespace orrery::database {
 

@@ -1,13 +1,13 @@
-#include "services/database/replica.h"
+#include "parts/database/replica.h"
 
 #include <algorithm>
 
-#include "core/log_holds.h"
-#include "services/data/change_log.h"
-#include "services/data/journal.h"
-#include "services/data/machines.h"
-#include "services/database/database_messages.h"
-#include "services/database/exclusion.h"
+#include "base/core/log_holds.h"
+#include "parts/data/change_log.h"
+#include "parts/data/journal.h"
+#include "parts/data/machines.h"
+#include "parts/database/database_messages.h"
+#include "parts/database/exclusion.h"
 
 namespace orrery::database {
 

@@ -3,11 +3,11 @@
 
 #include <vector>
 
-#include "services/data/data.h"
-#include "services/database/config_store.h"
-#include "services/database/replication_slots.h"
-#include "services/database/write_ahead_log.h"
-#include "services/protocol/ticks.h"
+#include "parts/data/data.h"
+#include "parts/database/config_store.h"
+#include "parts/database/replication_slots.h"
+#include "parts/database/write_ahead_log.h"
+#include "parts/protocol/ticks.h"
 
 namespace orrery::database {
 

@@ -1,4 +1,4 @@
-#include "services/database/replication_slots.h"
+#include "parts/database/replication_slots.h"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/ids.h"
+#include "base/core/ids.h"
 
 namespace orrery::database {
 

@@ -1,9 +1,9 @@
-#include "services/database/write_ahead_log.h"
+#include "parts/database/write_ahead_log.h"
 
 #include <algorithm>
 
-#include "core/log_compaction.h"
-#include "services/data/feed.h"
+#include "base/core/log_compaction.h"
+#include "parts/data/feed.h"
 
 namespace orrery::database {
 

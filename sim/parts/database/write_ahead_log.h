@@ -8,9 +8,9 @@
 #include <optional>
 #include <vector>
 
-#include "services/data/data.h"
-#include "services/data/synced_disk.h"
-#include "services/database/log_volume.h"
+#include "parts/data/data.h"
+#include "parts/data/synced_disk.h"
+#include "parts/database/log_volume.h"
 
 namespace orrery::database {
 

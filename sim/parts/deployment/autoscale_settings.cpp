@@ -1,4 +1,4 @@
-#include "services/deployment/autoscale_settings.h"
+#include "parts/deployment/autoscale_settings.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "services/deployment/deployment_settings.h"
-#include "services/deployment/resource_settings.h"
-#include "text/words.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/deployment/resource_settings.h"
 
 namespace orrery::deployment {
 

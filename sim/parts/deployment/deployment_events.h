@@ -2,8 +2,8 @@
 // whole group is recorded at the group's first node.
 #pragma once
 
-#include "core/observed.h"
-#include "core/resource_events.h"
+#include "base/core/observed.h"
+#include "base/core/resource_events.h"
 
 namespace orrery::deployment {
 

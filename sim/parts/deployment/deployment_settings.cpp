@@ -1,4 +1,4 @@
-#include "services/deployment/deployment_settings.h"
+#include "parts/deployment/deployment_settings.h"
 
 #include <deque>
 

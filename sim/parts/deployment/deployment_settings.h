@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::deployment {
 

@@ -1,14 +1,14 @@
-#include "services/deployment/instance_metrics.h"
+#include "parts/deployment/instance_metrics.h"
 
 #include <algorithm>
 #include <cmath>
 #include <vector>
 
-#include "core/life_cycle.h"
-#include "kit/gauge.h"
-#include "kit/measure.h"
-#include "kit/node_kind.h"
-#include "services/deployment/deployment_events.h"
+#include "base/core/life_cycle.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/kit/gauge.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::deployment {
 

@@ -1,7 +1,7 @@
 // How many instances a group has, with or without a supervisor.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery::deployment {
 

@@ -1,12 +1,12 @@
-#include "services/deployment/lifecycle_metrics.h"
+#include "parts/deployment/lifecycle_metrics.h"
 
 #include <algorithm>
 #include <set>
 #include <vector>
 
-#include "kit/measure.h"
-#include "kit/node_kind.h"
-#include "services/deployment/phase.h"
+#include "parts/deployment/phase.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::deployment {
 

@@ -1,7 +1,7 @@
 // Restarts, probes and readiness of supervised instances.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery::deployment {
 

@@ -1,10 +1,10 @@
-#include "services/deployment/lifecycle_settings.h"
+#include "parts/deployment/lifecycle_settings.h"
 
 #include <fmt/format.h>
 
-#include "services/deployment/deployment_settings.h"
-#include "services/deployment/resource_settings.h"
-#include "services/server/probe_handlers.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/deployment/resource_settings.h"
+#include "parts/server/probe_handlers.h"
 
 namespace orrery::deployment {
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery::deployment {
 

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "services/deployment/deployment_events.h"
+#include "parts/deployment/deployment_events.h"
 
 namespace orrery::deployment {
 

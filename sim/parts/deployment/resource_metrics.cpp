@@ -1,11 +1,11 @@
-#include "services/deployment/resource_metrics.h"
+#include "parts/deployment/resource_metrics.h"
 
 #include <algorithm>
 #include <map>
 
-#include "core/resource_events.h"
-#include "kit/measure.h"
-#include "kit/node_kind.h"
+#include "base/core/resource_events.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::deployment {
 

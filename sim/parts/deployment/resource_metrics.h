@@ -1,7 +1,7 @@
 // What supervised processes use of their processors and memory.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery::deployment {
 

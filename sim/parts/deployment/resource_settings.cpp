@@ -1,10 +1,10 @@
-#include "services/deployment/resource_settings.h"
+#include "parts/deployment/resource_settings.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "services/deployment/deployment_settings.h"
+#include "parts/deployment/deployment_settings.h"
 
 namespace orrery::deployment {
 

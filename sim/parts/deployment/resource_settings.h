@@ -1,8 +1,8 @@
 // The settings `deployment.resources` and `deployment.memory`.
 #pragma once
 
-#include "core/parameters.h"
-#include "core/resource_spec.h"
+#include "base/core/parameters.h"
+#include "base/core/resource_spec.h"
 
 namespace orrery::deployment {
 

@@ -1,10 +1,10 @@
-#include "services/deployment/rollout_settings.h"
+#include "parts/deployment/rollout_settings.h"
 
 #include <algorithm>
 
-#include "kit/system_graph.h"
-#include "services/deployment/deployment_settings.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::deployment {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery::deployment {
 

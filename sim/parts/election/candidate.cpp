@@ -1,4 +1,4 @@
-#include "services/election/candidate.h"
+#include "parts/election/candidate.h"
 
 #include <algorithm>
 #include <charconv>

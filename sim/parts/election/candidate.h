@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "services/coordination/coordination_client.h"
-#include "services/election/candidate_events.h"
-#include "services/election/election_settings.h"
+#include "parts/coordination/coordination_client.h"
+#include "parts/election/candidate_events.h"
+#include "parts/election/election_settings.h"
 
 namespace orrery::election {
 

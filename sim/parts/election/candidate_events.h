@@ -1,7 +1,7 @@
 // The fields and events of a node that competes for a lease, and the lease events of a coordination service.
 #pragma once
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::election {
 

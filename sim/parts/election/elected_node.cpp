@@ -1,13 +1,13 @@
-#include "services/election/elected_node.h"
+#include "parts/election/elected_node.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "services/coordination/fencing_support.h"
-#include "services/election/etcd_candidate.h"
-#include "services/election/fenced_task.h"
-#include "services/election/kubernetes_candidate.h"
-#include "services/election/zookeeper_candidate.h"
+#include "parts/coordination/fencing_support.h"
+#include "parts/election/etcd_candidate.h"
+#include "parts/election/fenced_task.h"
+#include "parts/election/kubernetes_candidate.h"
+#include "parts/election/zookeeper_candidate.h"
 
 namespace orrery {
 

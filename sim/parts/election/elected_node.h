@@ -3,9 +3,9 @@
 
 #include <memory>
 
-#include "kit/node_kind.h"
-#include "services/election/candidate.h"
-#include "services/election/leader_task.h"
+#include "parts/election/candidate.h"
+#include "parts/election/leader_task.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

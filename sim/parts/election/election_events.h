@@ -2,8 +2,8 @@
 // can be held against the checkers of elections.
 #pragma once
 
-#include "core/observed.h"
-#include "services/election/candidate_events.h"
+#include "base/core/observed.h"
+#include "parts/election/candidate_events.h"
 
 namespace orrery::election {
 

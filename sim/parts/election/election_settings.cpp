@@ -1,8 +1,8 @@
-#include "services/election/election_settings.h"
+#include "parts/election/election_settings.h"
 
 #include <fmt/format.h>
 
-#include "services/coordination/coordination_client.h"
+#include "parts/coordination/coordination_client.h"
 
 namespace orrery::election {
 

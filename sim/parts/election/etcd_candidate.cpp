@@ -1,4 +1,4 @@
-#include "services/election/etcd_candidate.h"
+#include "parts/election/etcd_candidate.h"
 
 namespace orrery::election {
 

@@ -1,7 +1,7 @@
 // etcd's election recipe (clientv3/concurrency): campaign with a lease, and wait until no older key is left.
 #pragma once
 
-#include "services/election/queued_candidate.h"
+#include "parts/election/queued_candidate.h"
 
 namespace orrery::election {
 

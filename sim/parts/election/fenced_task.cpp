@@ -1,8 +1,8 @@
-#include "services/election/fenced_task.h"
+#include "parts/election/fenced_task.h"
 
-#include "services/coordination/fencing_support.h"
-#include "services/election/candidate.h"
-#include "services/protocol/fencing_token.h"
+#include "parts/coordination/fencing_support.h"
+#include "parts/election/candidate.h"
+#include "parts/protocol/fencing_token.h"
 
 namespace orrery {
 

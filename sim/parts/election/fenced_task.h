@@ -4,8 +4,8 @@
 
 #include <map>
 
-#include "services/election/leader_task.h"
-#include "services/events/event_calls.h"
+#include "parts/election/leader_task.h"
+#include "parts/events/event_calls.h"
 
 namespace orrery {
 

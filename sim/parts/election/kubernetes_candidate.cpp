@@ -1,10 +1,10 @@
-#include "services/election/kubernetes_candidate.h"
+#include "parts/election/kubernetes_candidate.h"
 
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "services/calls/expiry.h"
+#include "parts/calls/expiry.h"
 
 namespace orrery::election {
 

@@ -7,7 +7,7 @@
 // successful renewal, whereas client-go counts from the attempt after it.
 #pragma once
 
-#include "services/election/candidate.h"
+#include "parts/election/candidate.h"
 
 namespace orrery::election {
 

@@ -6,8 +6,8 @@
 #include <set>
 #include <utility>
 
-#include "core/observed.h"
-#include "core/record.h"
+#include "base/core/observed.h"
+#include "base/core/record.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "services/election/leader_task.h"
+#include "parts/election/leader_task.h"
 
 #include <algorithm>
 
-#include "services/election/candidate.h"
+#include "parts/election/candidate.h"
 
 namespace orrery {
 

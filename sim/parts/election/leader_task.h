@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/node.h"
+#include "base/core/node.h"
 
 namespace orrery {
 

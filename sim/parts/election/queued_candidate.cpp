@@ -1,4 +1,4 @@
-#include "services/election/queued_candidate.h"
+#include "parts/election/queued_candidate.h"
 
 #include <utility>
 

@@ -5,7 +5,7 @@
 // with the same token, as Curator's LeaderLatch does after a reconnect.
 #pragma once
 
-#include "services/election/candidate.h"
+#include "parts/election/candidate.h"
 
 namespace orrery::election {
 

@@ -1,4 +1,4 @@
-#include "services/election/zookeeper_candidate.h"
+#include "parts/election/zookeeper_candidate.h"
 
 #include <algorithm>
 

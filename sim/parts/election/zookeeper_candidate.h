@@ -2,7 +2,7 @@
 // deletion may only mean that this neighbour has failed, so the candidate lists the queue again.
 #pragma once
 
-#include "services/election/queued_candidate.h"
+#include "parts/election/queued_candidate.h"
 
 namespace orrery::election {
 

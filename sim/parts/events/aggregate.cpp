@@ -1,4 +1,4 @@
-#include "patterns/event_sourcing/aggregate.h"
+#include "parts/events/aggregate.h"
 
 namespace orrery {
 

@@ -5,9 +5,9 @@
 #include <memory>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/ring.h"
-#include "patterns/event_sourcing/event_domain.h"
+#include "base/core/flat_table.h"
+#include "base/core/ring.h"
+#include "parts/events/event_domain.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
 // What the read side shows of itself.
 #pragma once
 
-#include "core/context.h"
-#include "services/data/log_capture.h"
+#include "base/core/context.h"
+#include "parts/data/log_capture.h"
 
 namespace orrery::cqrs {
 

@@ -1,17 +1,17 @@
-#include "services/events/event_calls.h"
+#include "parts/events/event_calls.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "kit/client_records.h"
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
-#include "services/calls/step_values.h"
-#include "services/data/accounts.h"
-#include "services/data/journal.h"
-#include "services/data/orders.h"
-#include "services/protocol/digest.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/step_values.h"
+#include "parts/data/accounts.h"
+#include "parts/data/journal.h"
+#include "parts/data/orders.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/digest.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery {
 

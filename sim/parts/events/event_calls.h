@@ -13,9 +13,9 @@
 #include <string>
 #include <vector>
 
-#include "core/slab.h"
-#include "services/calls/step_runner.h"
-#include "services/data/state_machine.h"
+#include "base/core/slab.h"
+#include "parts/calls/step_runner.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery {
 

@@ -1,12 +1,12 @@
-#include "patterns/event_sourcing/event_domain.h"
+#include "parts/events/event_domain.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "services/data/accounts.h"
-#include "services/data/orders.h"
+#include "base/core/check.h"
+#include "parts/data/accounts.h"
+#include "parts/data/orders.h"
 
 namespace orrery {
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/observed.h"
-#include "services/data/state_machine.h"
+#include "base/core/observed.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery {
 

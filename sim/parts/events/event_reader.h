@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "core/context.h"
-#include "kit/system_graph.h"
-#include "services/data/feed.h"
+#include "base/core/context.h"
+#include "parts/data/feed.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

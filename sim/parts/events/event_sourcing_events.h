@@ -1,8 +1,8 @@
 // What event stores, command handlers and event handlers show of themselves. What is stored is recorded as it is, under
-// its own name: services/data/accounts.h and services/data/orders.h say what their events hold.
+// its own name: parts/data/accounts.h and parts/data/orders.h say what their events hold.
 #pragma once
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::event_sourcing {
 

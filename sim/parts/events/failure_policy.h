@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <string>
 
-#include "core/context.h"
-#include "core/parameters.h"
-#include "services/calls/retry.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
+#include "parts/calls/retry.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "services/events/feed_source.h"
+#include "parts/events/feed_source.h"
 
 #include <algorithm>
 #include <deque>
@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "services/data/change_log.h"
-#include "services/data/journal.h"
+#include "parts/data/change_log.h"
+#include "parts/data/journal.h"
 
 namespace orrery {
 

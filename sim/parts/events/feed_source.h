@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "services/events/event_reader.h"
+#include "parts/events/event_reader.h"
 
 namespace orrery {
 
@@ -11,7 +11,7 @@ namespace orrery {
 std::unique_ptr<EventReader> make_feed_reader(const ReaderSettings& settings, EventSink& sink);
 
 // One partition for each set of `replicas` consecutive instances. Events are held back until the barriers before them
-// are satisfied (services/data/change_log.h).
+// are satisfied (parts/data/change_log.h).
 //
 // `directory` is kNoNode, or has a feed of its own: an event's key is a partition, and its value is 1 if that shard was
 // abandoned, 0 if it was added again. No barrier waits for an abandoned shard that has stopped delivering.

@@ -6,7 +6,7 @@
 #include <map>
 #include <optional>
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

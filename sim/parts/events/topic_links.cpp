@@ -1,4 +1,4 @@
-#include "services/events/topic_links.h"
+#include "parts/events/topic_links.h"
 
 #include <optional>
 #include <string_view>

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "core/context.h"
-#include "kit/system_graph.h"
-#include "services/data/state_machine.h"
+#include "base/core/context.h"
+#include "parts/data/state_machine.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

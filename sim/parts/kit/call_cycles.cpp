@@ -1,10 +1,10 @@
-#include "kit/call_cycles.h"
+#include "parts/kit/call_cycles.h"
 
 #include <algorithm>
 #include <map>
 
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 

@@ -1,14 +1,14 @@
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/statistic.h"
-#include "core/time.h"
-#include "text/percent.h"
+#include "base/core/check.h"
+#include "base/core/statistic.h"
+#include "base/core/time.h"
+#include "base/text/percent.h"
 
 namespace orrery {
 

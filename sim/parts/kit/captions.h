@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

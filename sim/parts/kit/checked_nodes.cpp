@@ -1,4 +1,4 @@
-#include "kit/checked_nodes.h"
+#include "parts/kit/checked_nodes.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 
 namespace orrery {
 

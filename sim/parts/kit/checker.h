@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 
 namespace orrery {
 

@@ -8,7 +8,7 @@
 
 #include <cstdint>
 
-#include "core/name.h"
+#include "base/core/name.h"
 
 namespace orrery {
 

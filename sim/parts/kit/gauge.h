@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "core/time.h"
-#include "kit/window.h"
+#include "base/core/time.h"
+#include "parts/kit/window.h"
 
 namespace orrery {
 

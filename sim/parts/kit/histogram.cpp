@@ -1,9 +1,9 @@
-#include "kit/histogram.h"
+#include "parts/kit/histogram.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -10,9 +10,9 @@
 #include <limits>
 #include <vector>
 
-#include "core/check.h"
-#include "core/quantile.h"
-#include "kit/metric.h"
+#include "base/core/check.h"
+#include "base/core/quantile.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
-#include "kit/linearizability.h"
+#include "parts/kit/linearizability.h"
 
 #include <algorithm>
 #include <optional>
 
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 

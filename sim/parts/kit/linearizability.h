@@ -8,10 +8,10 @@
 #include <set>
 #include <utility>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "kit/client_records.h"
-#include "kit/register_history.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/register_history.h"
 
 namespace orrery {
 

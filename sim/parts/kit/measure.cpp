@@ -1,9 +1,9 @@
-#include "kit/measure.h"
+#include "parts/kit/measure.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "core/statistic.h"
+#include "base/core/check.h"
+#include "base/core/statistic.h"
 
 namespace orrery {
 

@@ -10,11 +10,11 @@
 #include <utility>
 #include <vector>
 
-#include "core/record.h"
-#include "core/sink.h"
-#include "kit/histogram.h"
-#include "kit/metric.h"
-#include "kit/windowed.h"
+#include "base/core/record.h"
+#include "base/core/sink.h"
+#include "parts/kit/histogram.h"
+#include "parts/kit/metric.h"
+#include "parts/kit/windowed.h"
 
 namespace orrery {
 
@@ -118,7 +118,7 @@ std::unique_ptr<Measure> make_measure(NodeSet nodes, Window window, std::span<co
     return std::make_unique<Of>(std::move(nodes), window);
 }
 
-// A name of core/statistic.h; nothing where the histogram is empty.
+// A name of base/core/statistic.h; nothing where the histogram is empty.
 std::optional<double> statistic_of(const Histogram& histogram, std::string_view statistic);
 // part / whole; nothing where there is no whole.
 std::optional<double> quotient_of(double part, double whole);

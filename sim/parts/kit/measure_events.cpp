@@ -1,8 +1,8 @@
-#include "kit/measure_events.h"
+#include "parts/kit/measure_events.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

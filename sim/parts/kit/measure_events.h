@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "kit/measure.h"
+#include "base/core/flat_table.h"
+#include "parts/kit/measure.h"
 
 namespace orrery {
 

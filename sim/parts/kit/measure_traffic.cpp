@@ -1,8 +1,8 @@
-#include "kit/measure_traffic.h"
+#include "parts/kit/measure_traffic.h"
 
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

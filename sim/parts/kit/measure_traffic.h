@@ -1,7 +1,7 @@
 // Messages and timers: what arrived, what was lost, how long it took.
 #pragma once
 
-#include "kit/measure.h"
+#include "parts/kit/measure.h"
 
 namespace orrery {
 

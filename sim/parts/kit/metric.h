@@ -11,8 +11,8 @@
 #include <span>
 #include <string_view>
 
-#include "core/harm.h"
-#include "core/observed.h"
+#include "base/core/harm.h"
+#include "base/core/observed.h"
 
 namespace orrery {
 
@@ -39,7 +39,7 @@ constexpr std::string_view base_unit_text(MetricUnit unit) {
   return "?";
 }
 
-// figure: one number. histogram: many samples, of which a statistic (core/statistic.h) is asked for.
+// figure: one number. histogram: many samples, of which a statistic (base/core/statistic.h) is asked for.
 enum class MetricForm : std::uint8_t { figure, histogram };
 
 // Up to eight events.
@@ -102,7 +102,7 @@ struct Metric {
   Caption caption = {};
   // A group's figure, or the maximum of its samples, is a finding of this kind if it exceeds `harmless`.
   Harm harm = Harm::none;
-  // That finding as a clause (kit/phrase_text.h). It begins with {group}, {amount} or "the".
+  // That finding as a clause (parts/kit/phrase_text.h). It begins with {group}, {amount} or "the".
   std::string_view finding = {};
   double harmless = 0;
   bool is_safety = false;  // it counts incorrect behaviour, although its `harm` is not one of data

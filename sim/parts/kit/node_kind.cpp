@@ -1,8 +1,8 @@
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -11,20 +11,20 @@
 #include <string_view>
 #include <vector>
 
-#include "core/context.h"
-#include "core/message.h"
-#include "core/node.h"
-#include "core/parameters.h"
-#include "kit/checker.h"
-#include "kit/client_records.h"
-#include "kit/risk.h"
-#include "kit/roles.h"
-#include "kit/setting_condition.h"
-#include "kit/system_graph.h"
+#include "base/core/context.h"
+#include "base/core/message.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/kit/checker.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/risk.h"
+#include "parts/kit/roles.h"
+#include "parts/kit/setting_condition.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 
-// kit/program_host.h and program_binding.h
+// parts/kit/program_host.h and program_binding.h
 class ProgramHost;
 struct BoundProgram;
 
@@ -116,7 +116,7 @@ struct NodeKind {
   std::vector<SettingCondition> conditions = {};  // what `contradiction` refuses needs none
   std::vector<Risk> risks = {};
 
-  // With the roles above, these give its promises (kit/promises.h).
+  // With the roles above, these give its promises (parts/kit/promises.h).
   std::optional<LeaderRole> (*leadership)(const GroupSpec& group) = nullptr;  // nothing if this group has no leader
   // How many nodes of the group, or of each replica set, must work together. nullptr: one.
   std::int64_t (*needs)(const GroupSpec& group) = nullptr;

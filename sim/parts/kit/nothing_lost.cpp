@@ -1,9 +1,9 @@
-#include "kit/nothing_lost.h"
+#include "parts/kit/nothing_lost.h"
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 

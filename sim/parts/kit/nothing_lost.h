@@ -6,9 +6,9 @@
 #include <set>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
+#include "base/core/flat_table.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
 
 namespace orrery {
 

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "faults/fault.h"
-#include "kit/metric.h"
-#include "kit/node_kind.h"
-#include "kit/pattern_narrator.h"
+#include "engine/faults/fault.h"
+#include "parts/kit/metric.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/pattern_narrator.h"
 
 namespace orrery {
 
@@ -24,7 +24,7 @@ struct Explanation {
   std::string_view first;    // the scenario to begin with: "circuit-breaker/first-trip"
 };
 
-// An event that can tell how a harm came about (findings/clues.h).
+// An event that can tell how a harm came about (run/findings/clues.h).
 struct Clue {
   // The event of a `refusal` ends an attempt, and has the operation's number in a. A `queue` is a field with the number
   // of waiting requests. Both are evidence of single requests. The other stages are circumstances of an incident.
@@ -33,9 +33,9 @@ struct Clue {
   Name event;
   Stage stage = origin;
   unsigned explains = 0;  // a set of harms
-  // A clause in the past tense that one such event makes true; see kit/phrase_text.h. {node}, {peer}, {a}, {b} and
+  // A clause in the past tense that one such event makes true; see parts/kit/phrase_text.h. {node}, {peer}, {a}, {b} and
   // {time} are those of one event, and {duration} is its a. {group} and {target} are the groups of its node and peer.
-  // {nodes} and {peers} are those of all such events. findings/clauses.cpp has the other gaps.
+  // {nodes} and {peers} are those of all such events. run/findings/clauses.cpp has the other gaps.
   std::string_view told;
   bool (*counts)(const Record&) = nullptr;  // nullptr: every such event
 };

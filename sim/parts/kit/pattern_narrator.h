@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "core/recent_records.h"
-#include "core/sink.h"
+#include "base/core/recent_records.h"
+#include "base/core/sink.h"
 
 namespace orrery {
 

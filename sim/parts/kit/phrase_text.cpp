@@ -1,9 +1,9 @@
-#include "kit/phrase_text.h"
+#include "parts/kit/phrase_text.h"
 
 #include <charconv>
 #include <cstddef>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

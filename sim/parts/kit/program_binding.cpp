@@ -1,4 +1,4 @@
-#include "kit/program_binding.h"
+#include "parts/kit/program_binding.h"
 
 #include <unistd.h>
 
@@ -12,11 +12,11 @@
 #include <fmt/format.h>
 #include <xxhash.h>
 
-#include "core/value_text.h"
-#include "input/installation.h"
-#include "input/operating_system.h"
-#include "text/shell_word.h"
-#include "text/words.h"
+#include "base/core/value_text.h"
+#include "base/input/installation.h"
+#include "base/input/operating_system.h"
+#include "base/text/shell_word.h"
+#include "base/text/words.h"
 
 namespace orrery {
 
@@ -184,7 +184,7 @@ const tl::expected<fs::path, std::string>& python_interpreter() {
 }
 
 fs::path python_library() {
-  return shipped_scenarios().parent_path() / (is_installed() ? "python/orrery.py" : "sim/program/orrery.py");
+  return shipped_scenarios().parent_path() / (is_installed() ? "python/orrery.py" : "sim/parts/program/orrery.py");
 }
 
 }  // namespace orrery

@@ -5,9 +5,9 @@
 #include <optional>
 #include <string>
 
-#include "core/node.h"
-#include "core/program_world.h"
-#include "kit/program_report.h"
+#include "base/core/node.h"
+#include "base/core/program_world.h"
+#include "parts/kit/program_report.h"
 
 namespace orrery {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/time.h"
+#include "base/core/ids.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

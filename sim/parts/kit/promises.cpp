@@ -1,4 +1,4 @@
-#include "kit/promises.h"
+#include "parts/kit/promises.h"
 
 #include <array>
 

@@ -1,4 +1,4 @@
-#include "kit/reach.h"
+#include "parts/kit/reach.h"
 
 #include <algorithm>
 #include <map>
@@ -6,10 +6,10 @@
 #include <set>
 #include <tuple>
 
-#include "core/flat_table.h"
-#include "kit/call_cycles.h"
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
+#include "base/core/flat_table.h"
+#include "parts/kit/call_cycles.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 

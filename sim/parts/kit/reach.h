@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "kit/client_records.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery {
 
@@ -44,8 +44,8 @@ struct Reach {
 
 // For GroupSpec::reach. The targets of the group's links must have theirs.
 std::vector<Reach> compute_reach(const GroupSpec& group);
-// The same for each group of a cycle without recursion (kit/call_cycles.h). Within the cycle, a request takes only the
-// calls of its operation.
+// The same for each group of a cycle without recursion (parts/kit/call_cycles.h). Within the cycle, a request takes
+// only the calls of its operation.
 std::vector<std::vector<Reach>> compute_cycle_reach(std::span<const GroupSpec* const> cycle);
 
 // These give nullptr, or a Reach without a group, if no request gets to `target`.

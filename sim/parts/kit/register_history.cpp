@@ -1,4 +1,4 @@
-#include "kit/register_history.h"
+#include "parts/kit/register_history.h"
 
 namespace orrery {
 

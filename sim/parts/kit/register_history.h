@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/record.h"
-#include "kit/register_search.h"
+#include "base/core/record.h"
+#include "parts/kit/register_search.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "kit/register_search.h"
+#include "parts/kit/register_search.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "kit/register_states.h"
+#include "parts/kit/register_states.h"
 
 namespace orrery {
 

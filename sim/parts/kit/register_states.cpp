@@ -1,4 +1,4 @@
-#include "kit/register_states.h"
+#include "parts/kit/register_states.h"
 
 namespace orrery {
 

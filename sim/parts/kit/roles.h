@@ -10,12 +10,12 @@
 #include <string_view>
 #include <vector>
 
-#include "core/name.h"
-#include "core/parameters.h"
+#include "base/core/name.h"
+#include "base/core/parameters.h"
 
 namespace orrery {
 
-// services/events/event_reader.h and topic_writer.h
+// parts/events/event_reader.h and topic_writer.h
 class EventReader;
 class EventSink;
 class TopicWriter;
@@ -64,7 +64,7 @@ struct CallerRole {
   BySettings<Routing> routing = Routing::each_call;
   // Of a kind that originates requests: the operations that it sends on a call that names none.
   std::vector<Name> (*sends)(const ParameterValues&, const Call&) = nullptr;
-  // It calls through a Caller, with every policy and the events of services/calls/call_events.h. Otherwise it supports
+  // It calls through a Caller, with every policy and the events of parts/calls/call_events.h. Otherwise it supports
   // only some policies, which `configure` cannot change.
   bool has_all_policies = true;
   std::string_view target_kind = {};                // as the range of a link setting; empty: any server
@@ -92,7 +92,7 @@ struct StoreRole {
 
   Form form = Form::table;
   Replication replication = Replication::none;
-  bool checks_fencing_tokens = false;  // services/protocol/fencing_token.h
+  bool checks_fencing_tokens = false;  // parts/protocol/fencing_token.h
   Name share = {};                     // of Replication::sets: the field that is 0 while a node owns no keys
 };
 

@@ -1,7 +1,7 @@
-#include "kit/setting_condition.h"
+#include "parts/kit/setting_condition.h"
 
-#include "kit/node_kind.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

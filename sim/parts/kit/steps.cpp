@@ -1,11 +1,11 @@
-#include "kit/steps.h"
+#include "parts/kit/steps.h"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery::steps {
 

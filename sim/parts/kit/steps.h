@@ -1,5 +1,5 @@
 // What a service does for a request, or a consumer for an event: the setting `handles`, or a short form of it.
-// services/calls/step_runner.h executes steps.
+// parts/calls/step_runner.h executes steps.
 #pragma once
 
 #include <cstddef>
@@ -10,9 +10,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/distribution.h"
-#include "core/name.h"
-#include "core/random.h"
+#include "base/core/distribution.h"
+#include "base/core/name.h"
+#include "base/core/random.h"
 
 namespace orrery {
 

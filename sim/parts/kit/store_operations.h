@@ -1,8 +1,8 @@
-// Operations of some stores, beside get, put, add and create (kit/client_records.h).
+// Operations of some stores, beside get, put, add and create (parts/kit/client_records.h).
 #pragma once
 
-#include "core/name.h"
-#include "kit/client_records.h"
+#include "base/core/name.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery::store_operations {
 

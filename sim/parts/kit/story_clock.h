@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "core/time.h"
-#include "core/value_text.h"
+#include "base/core/time.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 
 #include <algorithm>
 
-#include "kit/call_cycles.h"
-#include "kit/node_kind.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "parts/kit/call_cycles.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -6,11 +6,11 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/name.h"
-#include "core/parameters.h"
-#include "kit/reach.h"
-#include "kit/steps.h"
+#include "base/core/ids.h"
+#include "base/core/name.h"
+#include "base/core/parameters.h"
+#include "parts/kit/reach.h"
+#include "parts/kit/steps.h"
 
 namespace orrery {
 
@@ -58,7 +58,7 @@ class SystemGraph {
 
   SystemGraph() = default;
   // Numbers the nodes in order. A call or setting that names no group makes no link. The groups of a cycle with
-  // recursion (kit/call_cycles.h) reach only themselves.
+  // recursion (parts/kit/call_cycles.h) reach only themselves.
   explicit SystemGraph(std::vector<GroupSpec> groups);
   SystemGraph(const SystemGraph&) = delete;
   SystemGraph& operator=(const SystemGraph&) = delete;

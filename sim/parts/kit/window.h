@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

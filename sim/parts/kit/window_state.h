@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "kit/windowed.h"
+#include "parts/kit/windowed.h"
 
 namespace orrery {
 

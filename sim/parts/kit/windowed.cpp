@@ -1,6 +1,6 @@
-#include "kit/windowed.h"
+#include "parts/kit/windowed.h"
 
-#include "kit/measure.h"
+#include "parts/kit/measure.h"
 
 namespace orrery {
 

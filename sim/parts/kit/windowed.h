@@ -9,9 +9,9 @@
 #include <string_view>
 #include <utility>
 
-#include "core/ring.h"
-#include "kit/histogram.h"
-#include "kit/window.h"
+#include "base/core/ring.h"
+#include "parts/kit/histogram.h"
+#include "parts/kit/window.h"
 
 namespace orrery {
 
@@ -73,7 +73,7 @@ class Samples : public Windowed<Histogram> {
   using Windowed::Windowed;
 
   double count() const { return static_cast<double>(summary().count()); }
-  // A name of core/statistic.h; nothing if there is no sample.
+  // A name of base/core/statistic.h; nothing if there is no sample.
   std::optional<double> statistic(std::string_view name) const;
   // The summary with further samples, which count only in this call.
   Histogram with(std::span<const std::int64_t> provisional) const;

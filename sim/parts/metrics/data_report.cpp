@@ -1,8 +1,8 @@
-#include "services/metrics/data_report.h"
+#include "parts/metrics/data_report.h"
 
 #include <algorithm>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-// What became of the acknowledged writes of a run, as the ledger (sim/ledger) has found it.
+// What became of the acknowledged writes of a run, as the ledger (sim/run/ledger) has found it.
 #pragma once
 
 #include <cstdint>
@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "kit/checker.h"
-#include "kit/measure.h"
-#include "kit/risk.h"
+#include "parts/kit/checker.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/risk.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "services/metrics/duplicate_effects.h"
+#include "parts/metrics/duplicate_effects.h"
 
 namespace orrery {
 

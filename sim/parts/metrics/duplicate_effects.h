@@ -2,9 +2,9 @@
 // carry a new key: a client operation also has no more effects at a group than its request paths to that group.
 #pragma once
 
-#include "core/packed_rows.h"
-#include "kit/system_graph.h"
-#include "services/protocol/service_call.h"
+#include "base/core/packed_rows.h"
+#include "parts/kit/system_graph.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery {
 

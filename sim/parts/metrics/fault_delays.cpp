@@ -1,4 +1,4 @@
-#include "services/metrics/fault_delays.h"
+#include "parts/metrics/fault_delays.h"
 
 #include <algorithm>
 #include <limits>
@@ -6,9 +6,9 @@
 #include <set>
 #include <utility>
 
-#include "kit/measure.h"
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // The metrics of a LeaderWatch.
 #include <algorithm>
 
-#include "services/metrics/leader_watch.h"
+#include "parts/metrics/leader_watch.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
-#include "services/metrics/leader_watch.h"
+#include "parts/metrics/leader_watch.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "faults/fault.h"
-#include "services/events/partition_placement.h"
+#include "base/core/check.h"
+#include "engine/faults/fault.h"
+#include "parts/events/partition_placement.h"
 
 namespace orrery {
 

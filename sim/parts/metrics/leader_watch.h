@@ -9,9 +9,9 @@
 #include <set>
 #include <vector>
 
-#include "kit/measure.h"
-#include "kit/node_kind.h"
-#include "services/election/leader_history.h"
+#include "parts/election/leader_history.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "services/metrics/link_metrics.h"
+#include "parts/metrics/link_metrics.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // How busy the network's links are. These metrics come from load samples, so a run file's replay has none.
 #pragma once
 
-#include "kit/gauge.h"
-#include "kit/measure.h"
+#include "parts/kit/gauge.h"
+#include "parts/kit/measure.h"
 
 namespace orrery {
 

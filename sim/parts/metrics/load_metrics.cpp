@@ -1,10 +1,10 @@
-#include "services/metrics/load_metrics.h"
+#include "parts/metrics/load_metrics.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "kit/node_kind.h"
-#include "services/deployment/phase.h"
+#include "parts/deployment/phase.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -4,10 +4,10 @@
 #include <array>
 #include <map>
 
-#include "kit/gauge.h"
-#include "kit/measure.h"
-#include "services/metrics/data_report.h"
-#include "services/metrics/open_requests.h"
+#include "parts/kit/gauge.h"
+#include "parts/kit/measure.h"
+#include "parts/metrics/data_report.h"
+#include "parts/metrics/open_requests.h"
 
 namespace orrery {
 

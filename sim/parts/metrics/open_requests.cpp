@@ -1,11 +1,11 @@
-#include "services/metrics/open_requests.h"
+#include "parts/metrics/open_requests.h"
 
 #include <algorithm>
 #include <cmath>
 #include <limits>
 #include <utility>
 
-#include "core/statistic.h"
+#include "base/core/statistic.h"
 
 namespace orrery {
 

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/slab.h"
-#include "kit/measure.h"
-#include "services/metrics/figure_range.h"
+#include "base/core/flat_table.h"
+#include "base/core/slab.h"
+#include "parts/kit/measure.h"
+#include "parts/metrics/figure_range.h"
 
 namespace orrery {
 

@@ -1,13 +1,13 @@
-#include "services/metrics/operation_metrics.h"
+#include "parts/metrics/operation_metrics.h"
 
 #include <algorithm>
 #include <cmath>
 #include <iterator>
 
-#include "core/check.h"
-#include "core/statistic.h"
-#include "kit/node_kind.h"
-#include "services/clients/client_events.h"
+#include "base/core/check.h"
+#include "base/core/statistic.h"
+#include "parts/clients/client_events.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -1,9 +1,9 @@
 // Client operations: how many ended, how many of them well, how long those took, and in how many attempts.
 #pragma once
 
-#include "core/flat_table.h"
-#include "kit/measure.h"
-#include "services/metrics/open_requests.h"
+#include "base/core/flat_table.h"
+#include "parts/kit/measure.h"
+#include "parts/metrics/open_requests.h"
 
 namespace orrery {
 

@@ -1,11 +1,11 @@
-#include "services/metrics/outages.h"
+#include "parts/metrics/outages.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "services/protocol/service_events.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery {
 

@@ -1,5 +1,5 @@
 // Narrates the periods in which a group of clients is not served: none of its operations succeeds, or most of them
-// fail. It works as the run goes and shares no code with sim/findings, so tests can compare the two.
+// fail. It works as the run goes and shares no code with sim/run/findings, so tests can compare the two.
 #pragma once
 
 #include <array>
@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "core/sink.h"
-#include "kit/story_clock.h"
+#include "base/core/sink.h"
+#include "parts/kit/story_clock.h"
 
 namespace orrery {
 

@@ -1,13 +1,13 @@
-#include "services/metrics/read_ages.h"
+#include "parts/metrics/read_ages.h"
 
 #include <algorithm>
 
 #include <boost/pending/disjoint_sets.hpp>
 
-#include "kit/client_records.h"
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
-#include "services/protocol/digest.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/digest.h"
 
 namespace orrery {
 

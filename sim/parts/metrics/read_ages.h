@@ -15,9 +15,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/packed_rows.h"
-#include "core/record.h"
+#include "base/core/flat_table.h"
+#include "base/core/packed_rows.h"
+#include "base/core/record.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
-#include "services/metrics/recovery_metric.h"
+#include "parts/metrics/recovery_metric.h"
 
 #include <algorithm>
 #include <limits>
 
-#include "core/check.h"
-#include "kit/node_kind.h"
+#include "base/core/check.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

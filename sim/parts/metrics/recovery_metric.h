@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "kit/measure.h"
-#include "services/metrics/open_requests.h"
+#include "parts/kit/measure.h"
+#include "parts/metrics/open_requests.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "patterns/ambassador/request_ages.h"
+#include "parts/metrics/request_ages.h"
 
 #include <algorithm>
 

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "patterns/ambassador/ambassador_events.h"
-#include "services/calls/call_events.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery {
 

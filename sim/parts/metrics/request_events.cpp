@@ -1,9 +1,9 @@
-#include "services/metrics/request_events.h"
+#include "parts/metrics/request_events.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/statistic.h"
+#include "base/core/statistic.h"
 
 namespace orrery {
 

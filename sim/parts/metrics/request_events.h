@@ -7,9 +7,9 @@
 #include <span>
 #include <string_view>
 
-#include "core/flat_table.h"
-#include "kit/measure_events.h"
-#include "services/metrics/open_requests.h"
+#include "base/core/flat_table.h"
+#include "parts/kit/measure_events.h"
+#include "parts/metrics/open_requests.h"
 
 namespace orrery {
 

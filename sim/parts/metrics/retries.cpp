@@ -1,11 +1,11 @@
-#include "services/metrics/retries.h"
+#include "parts/metrics/retries.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/name.h"
-#include "services/calls/call_events.h"
+#include "base/core/name.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery {
 

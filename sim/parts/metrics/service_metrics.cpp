@@ -1,12 +1,12 @@
-#include "services/metrics/service_metrics.h"
+#include "parts/metrics/service_metrics.h"
 
-#include "core/check.h"
-#include "kit/node_kind.h"
-#include "services/calls/call_events.h"
-#include "services/metrics/duplicate_effects.h"
-#include "services/metrics/request_events.h"
-#include "services/protocol/service_call.h"
-#include "services/protocol/service_events.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/metrics/duplicate_effects.h"
+#include "parts/metrics/request_events.h"
+#include "parts/protocol/service_call.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery {
 

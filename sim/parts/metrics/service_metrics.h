@@ -1,7 +1,7 @@
 // Calls at those who call, and requests at those who serve them.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

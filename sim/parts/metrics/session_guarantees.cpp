@@ -1,4 +1,4 @@
-#include "services/metrics/session_guarantees.h"
+#include "parts/metrics/session_guarantees.h"
 
 #include <fmt/format.h>
 

@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "kit/node_kind.h"
-#include "services/metrics/read_ages.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/kit/node_kind.h"
+#include "parts/metrics/read_ages.h"
 
 namespace orrery {
 

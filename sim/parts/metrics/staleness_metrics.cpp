@@ -1,9 +1,9 @@
-#include "services/metrics/staleness_metrics.h"
+#include "parts/metrics/staleness_metrics.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "kit/node_kind.h"
+#include "base/core/check.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -3,9 +3,9 @@
 
 #include <cstdint>
 
-#include "kit/measure.h"
-#include "services/metrics/open_requests.h"
-#include "services/metrics/read_ages.h"
+#include "parts/kit/measure.h"
+#include "parts/metrics/open_requests.h"
+#include "parts/metrics/read_ages.h"
 
 namespace orrery {
 

@@ -1,14 +1,14 @@
-#include "services/metrics/stored_keys.h"
+#include "parts/metrics/stored_keys.h"
 
 #include <algorithm>
 #include <cstdint>
 #include <map>
 
-#include "kit/measure.h"
-#include "kit/measure_events.h"
-#include "kit/node_kind.h"
-#include "services/data/commit_history.h"
-#include "services/protocol/store_events.h"
+#include "parts/data/commit_history.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/measure_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/store_events.h"
 
 namespace orrery {
 

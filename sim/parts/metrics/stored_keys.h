@@ -1,7 +1,7 @@
 // How keys are spread over stores, judged by the writes that the stores record.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

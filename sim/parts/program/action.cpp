@@ -1,14 +1,14 @@
-#include "program/action.h"
+#include "parts/program/action.h"
 
 #include <algorithm>
 #include <charconv>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "program/json_slices.h"
-#include "program/program_process.h"
-#include "text/json.h"
+#include "base/core/value_text.h"
+#include "base/text/json.h"
+#include "parts/program/json_slices.h"
+#include "parts/program/program_process.h"
 
 namespace orrery::program {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery::program {
 

@@ -1,10 +1,10 @@
-#include "program/fault_trigger.h"
+#include "parts/program/fault_trigger.h"
 
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "core/supervised_process.h"
+#include "base/core/supervised_process.h"
 
 namespace orrery::program {
 

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/parameters.h"
-#include "core/program_world.h"
-#include "core/random.h"
+#include "base/core/parameters.h"
+#include "base/core/program_world.h"
+#include "base/core/random.h"
 
 namespace orrery::program {
 

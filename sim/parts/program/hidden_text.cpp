@@ -1,4 +1,4 @@
-#include "program/hidden_text.h"
+#include "parts/program/hidden_text.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,8 +1,8 @@
-#include "program/json_slices.h"
+#include "parts/program/json_slices.h"
 
 #include <nlohmann/json.hpp>
 
-#include "text/json.h"
+#include "base/text/json.h"
 
 namespace orrery::program {
 

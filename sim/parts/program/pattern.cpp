@@ -4,15 +4,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "faults/command_offers.h"
-#include "faults/fault_effects.h"
-#include "kit/pattern.h"
-#include "program/checks/program_checks.h"
-#include "program/program_node.h"
-#include "services/calls/policies.h"
-#include "services/protocol/handshake.h"
-#include "services/protocol/health_probe.h"
-#include "services/protocol/service_events.h"
+#include "engine/faults/command_offers.h"
+#include "engine/faults/fault_effects.h"
+#include "parts/calls/policies.h"
+#include "parts/kit/pattern.h"
+#include "parts/program/checks/program_checks.h"
+#include "parts/program/program_node.h"
+#include "parts/protocol/handshake.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery {
 

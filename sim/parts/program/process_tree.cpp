@@ -1,4 +1,4 @@
-#include "program/process_tree.h"
+#include "parts/program/process_tree.h"
 
 #include <unistd.h>
 

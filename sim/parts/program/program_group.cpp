@@ -1,4 +1,4 @@
-#include "program/program_group.h"
+#include "parts/program/program_group.h"
 
 #include <algorithm>
 #include <iterator>
@@ -6,13 +6,13 @@
 
 #include <fmt/format.h>
 
-#include "core/hash.h"
-#include "core/labels.h"
-#include "core/value_text.h"
-#include "kit/node_kind.h"
-#include "program/json_slices.h"
-#include "program/program_node.h"
-#include "text/safe_text.h"
+#include "base/core/hash.h"
+#include "base/core/labels.h"
+#include "base/core/value_text.h"
+#include "base/text/safe_text.h"
+#include "parts/kit/node_kind.h"
+#include "parts/program/json_slices.h"
+#include "parts/program/program_node.h"
 
 namespace orrery::program {
 

@@ -12,16 +12,16 @@
 #include <string_view>
 #include <vector>
 
-#include "core/context.h"
-#include "kit/program_host.h"
-#include "kit/system_graph.h"
-#include "program/action.h"
-#include "program/fault_trigger.h"
-#include "program/hidden_text.h"
-#include "program/program_process.h"
-#include "program/transcript.h"
-#include "services/protocol/digest.h"
-#include "services/protocol/service_call.h"
+#include "base/core/context.h"
+#include "parts/kit/program_host.h"
+#include "parts/kit/system_graph.h"
+#include "parts/program/action.h"
+#include "parts/program/fault_trigger.h"
+#include "parts/program/hidden_text.h"
+#include "parts/program/program_process.h"
+#include "parts/program/transcript.h"
+#include "parts/protocol/digest.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery::program {
 

@@ -1,4 +1,4 @@
-#include "program/program_node.h"
+#include "parts/program/program_node.h"
 
 #include <algorithm>
 #include <optional>
@@ -7,13 +7,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
-#include "program/checks/program_checks.h"
-#include "program/json_slices.h"
-#include "services/calls/call_events.h"
-#include "services/calls/spans.h"
+#include "base/core/value_text.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/spans.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
+#include "parts/program/checks/program_checks.h"
+#include "parts/program/json_slices.h"
 
 namespace orrery::program {
 

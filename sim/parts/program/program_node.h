@@ -9,11 +9,11 @@
 #include <string>
 #include <string_view>
 
-#include "core/node.h"
-#include "program/program_group.h"
-#include "services/calls/breaker/breaker_events.h"
-#include "services/election/election_events.h"
-#include "services/server/server.h"
+#include "base/core/node.h"
+#include "parts/calls/breaker/breaker_events.h"
+#include "parts/election/election_events.h"
+#include "parts/program/program_group.h"
+#include "parts/server/server.h"
 
 namespace orrery::program {
 

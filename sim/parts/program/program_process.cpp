@@ -1,4 +1,4 @@
-#include "program/program_process.h"
+#include "parts/program/program_process.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -16,8 +16,8 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "program/process_tree.h"
+#include "base/core/value_text.h"
+#include "parts/program/process_tree.h"
 
 namespace orrery::program {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "kit/program_binding.h"
+#include "parts/kit/program_binding.h"
 
 namespace orrery::program {
 

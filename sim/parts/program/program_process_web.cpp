@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "program/program_process.h"
+#include "parts/program/program_process.h"
 
 extern "C" {
 int orrery_program_start(const char* path);

@@ -1,4 +1,4 @@
-#include "program/transcript.h"
+#include "parts/program/transcript.h"
 
 #include <algorithm>
 #include <functional>
@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "text/json.h"
+#include "base/text/json.h"
 
 namespace orrery::program {
 

@@ -10,9 +10,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/time.h"
-#include "program/program_process.h"
+#include "base/core/ids.h"
+#include "base/core/time.h"
+#include "parts/program/program_process.h"
 
 namespace orrery::program {
 

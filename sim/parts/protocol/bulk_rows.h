@@ -2,9 +2,9 @@
 // they cost bandwidth, disk space and replay time, but change no key and appear in no change feed.
 #pragma once
 
-#include "core/message.h"
-#include "core/observed.h"
-#include "services/protocol/operation.h"
+#include "base/core/message.h"
+#include "base/core/observed.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery {
 

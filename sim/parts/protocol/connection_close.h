@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "core/message.h"
+#include "base/core/message.h"
 
 namespace orrery {
 

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/name.h"
-#include "services/protocol/operation.h"
+#include "base/core/name.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery {
 

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/message.h"
-#include "services/protocol/operation.h"
+#include "base/core/message.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery {
 

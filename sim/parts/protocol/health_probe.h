@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "core/context.h"
-#include "core/message.h"
+#include "base/core/context.h"
+#include "base/core/message.h"
 
 namespace orrery {
 

@@ -4,9 +4,9 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "core/ids.h"
-#include "core/name.h"
-#include "core/storage.h"
+#include "base/core/ids.h"
+#include "base/core/name.h"
+#include "base/core/storage.h"
 
 namespace orrery {
 

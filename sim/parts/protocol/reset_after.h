@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery {
 

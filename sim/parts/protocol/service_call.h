@@ -4,11 +4,11 @@
 
 #include <cstdint>
 
-#include "core/message.h"
-#include "core/trace_context.h"
-#include "services/protocol/consistency.h"
-#include "services/protocol/digest.h"
-#include "services/protocol/operation.h"
+#include "base/core/message.h"
+#include "base/core/trace_context.h"
+#include "parts/protocol/consistency.h"
+#include "parts/protocol/digest.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery {
 

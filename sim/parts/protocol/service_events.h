@@ -2,7 +2,7 @@
 // client, if nothing else is said.
 #pragma once
 
-#include "core/context.h"
+#include "base/core/context.h"
 
 namespace orrery::service {
 

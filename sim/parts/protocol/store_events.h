@@ -1,7 +1,7 @@
-// What a store shows of itself. services/data/commit_history.h decodes its writes and recoveries.
+// What a store shows of itself. parts/data/commit_history.h decodes its writes and recoveries.
 #pragma once
 
-#include "core/context.h"
+#include "base/core/context.h"
 
 namespace orrery::store {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
 // The instants of a periodic timer, for a node that needs only some of them and so sets no timer for the others.
 #pragma once
 
-#include "core/random.h"
-#include "core/time.h"
+#include "base/core/random.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

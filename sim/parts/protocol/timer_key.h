@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "core/ids.h"
+#include "base/core/ids.h"
 
 namespace orrery {
 

@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
-#include "core/observed.h"
-#include "kit/store_operations.h"
-#include "patterns/publish_subscribe/kafka/assignment.h"
+#include "base/core/observed.h"
+#include "parts/kit/store_operations.h"
+#include "parts/pubsub/kafka/assignment.h"
 
 namespace orrery::pubsub {
 

@@ -1,4 +1,4 @@
-#include "patterns/cqrs/changes_arrive.h"
+#include "parts/pubsub/changes_arrive.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "patterns/cqrs/cqrs_events.h"
+#include "parts/events/cqrs_events.h"
 
 namespace orrery {
 

@@ -12,10 +12,10 @@
 #include <optional>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/node_kind.h"
-#include "patterns/cqrs/path_health.h"
-#include "services/metrics/data_report.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/node_kind.h"
+#include "parts/metrics/data_report.h"
+#include "parts/pubsub/path_health.h"
 
 namespace orrery {
 

@@ -1,13 +1,13 @@
-#include "patterns/publish_subscribe/delivery_account.h"
+#include "parts/pubsub/delivery_account.h"
 
 #include <algorithm>
 #include <limits>
 #include <utility>
 
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "services/protocol/service_events.h"
+#include "parts/protocol/service_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
 
 namespace orrery::pubsub {
 

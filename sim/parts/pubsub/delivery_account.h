@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "kit/system_graph.h"
-#include "patterns/publish_subscribe/message_order.h"
-#include "patterns/publish_subscribe/topic_logs.h"
+#include "parts/kit/system_graph.h"
+#include "parts/pubsub/message_order.h"
+#include "parts/pubsub/topic_logs.h"
 
 namespace orrery::pubsub {
 

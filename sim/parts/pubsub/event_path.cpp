@@ -1,11 +1,11 @@
-#include "patterns/cqrs/event_path.h"
+#include "parts/pubsub/event_path.h"
 
 #include <algorithm>
 
-#include "kit/node_kind.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_adapters.h"
-#include "patterns/publish_subscribe/mqtt/topic_filter.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/pubsub/mqtt/mqtt_adapters.h"
+#include "parts/pubsub/mqtt/topic_filter.h"
 
 namespace orrery {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "core/context.h"
-#include "kit/node_kind.h"
+#include "base/core/context.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

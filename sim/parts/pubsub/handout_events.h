@@ -1,7 +1,7 @@
 // What a topic that hands messages out with acknowledgements shows of itself, and those who get them.
 #pragma once
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::pubsub {
 

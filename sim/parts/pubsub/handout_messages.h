@@ -3,9 +3,9 @@
 
 #include <cstdint>
 
-#include "core/message.h"
-#include "patterns/publish_subscribe/message_batch.h"
-#include "services/data/delivery.h"
+#include "base/core/message.h"
+#include "parts/data/delivery.h"
+#include "parts/pubsub/message_batch.h"
 
 namespace orrery::pubsub {
 

@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/time.h"
-#include "services/data/state_machine.h"
+#include "base/core/time.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery::pubsub {
 

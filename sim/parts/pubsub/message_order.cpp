@@ -1,8 +1,8 @@
-#include "patterns/publish_subscribe/message_order.h"
+#include "parts/pubsub/message_order.h"
 
 #include <algorithm>
 
-#include "patterns/cqrs/cqrs_events.h"
+#include "parts/events/cqrs_events.h"
 
 namespace orrery::pubsub {
 

@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "patterns/publish_subscribe/topic_logs.h"
-#include "services/data/commit_history.h"
+#include "parts/data/commit_history.h"
+#include "parts/pubsub/topic_logs.h"
 
 namespace orrery::pubsub {
 

@@ -1,13 +1,13 @@
-#include "patterns/cqrs/path_health.h"
+#include "parts/pubsub/path_health.h"
 
 #include <algorithm>
 
-#include "faults/fault.h"
-#include "kit/node_kind.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "services/data/log_capture.h"
-#include "services/deployment/deployment_events.h"
+#include "engine/faults/fault.h"
+#include "parts/data/log_capture.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
 
 namespace orrery {
 

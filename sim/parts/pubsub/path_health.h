@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/record.h"
-#include "patterns/cqrs/event_path.h"
+#include "base/core/record.h"
+#include "parts/pubsub/event_path.h"
 
 namespace orrery {
 

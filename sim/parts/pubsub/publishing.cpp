@@ -1,10 +1,10 @@
-#include "patterns/publish_subscribe/publishing.h"
+#include "parts/pubsub/publishing.h"
 
-#include "kit/store_operations.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/kafka/broker_messages.h"
-#include "services/calls/spans.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/spans.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/service_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/kafka/broker_messages.h"
 
 namespace orrery::pubsub {
 

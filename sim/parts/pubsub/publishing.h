@@ -4,10 +4,10 @@
 
 #include <optional>
 
-#include "core/context.h"
-#include "patterns/publish_subscribe/message_batch.h"
-#include "services/data/journal.h"
-#include "services/server/server.h"
+#include "base/core/context.h"
+#include "parts/data/journal.h"
+#include "parts/pubsub/message_batch.h"
+#include "parts/server/server.h"
 
 namespace orrery::pubsub {
 

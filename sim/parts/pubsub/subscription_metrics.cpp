@@ -1,18 +1,18 @@
-#include "patterns/publish_subscribe/subscription_metrics.h"
+#include "parts/pubsub/subscription_metrics.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
-#include "core/check.h"
-#include "kit/histogram.h"
-#include "kit/measure.h"
-#include "kit/node_kind.h"
-#include "kit/window_state.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/delivery_account.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "services/metrics/request_events.h"
+#include "base/core/check.h"
+#include "parts/kit/histogram.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/window_state.h"
+#include "parts/metrics/request_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/delivery_account.h"
+#include "parts/pubsub/handout_events.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 // partitions had no owner.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

@@ -1,9 +1,9 @@
-#include "patterns/publish_subscribe/topic_logs.h"
+#include "parts/pubsub/topic_logs.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "patterns/publish_subscribe/broker_events.h"
+#include "parts/pubsub/broker_events.h"
 
 namespace orrery::pubsub {
 

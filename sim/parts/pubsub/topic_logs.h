@@ -13,9 +13,9 @@
 
 #include <boost/container/small_vector.hpp>
 
-#include "core/packed_rows.h"
-#include "core/sink.h"
-#include "kit/system_graph.h"
+#include "base/core/packed_rows.h"
+#include "base/core/sink.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::pubsub {
 

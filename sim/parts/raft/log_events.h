@@ -2,7 +2,7 @@
 // happens in its memory; a crash may take back what its disk had not kept, and then log_recalled says what is left.
 #pragma once
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::replicated_log {
 

@@ -1,13 +1,13 @@
 // What Raft shares between its parts: the handlers that lead to the rules, the roles, and the disk.
-#include "patterns/leader_election/raft.h"
+#include "parts/raft/raft.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "patterns/leader_election/raft_events.h"
-#include "services/data/machines.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
+#include "base/core/check.h"
+#include "parts/data/machines.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/store_events.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

@@ -1,15 +1,15 @@
-#include "patterns/leader_election/raft_checkers.h"
+#include "parts/raft/raft_checkers.h"
 
-#include "kit/linearizability.h"
-#include "patterns/leader_election/commit_liveness.h"
-#include "patterns/leader_election/election_liveness.h"
-#include "patterns/leader_election/election_safety.h"
-#include "patterns/leader_election/exactly_once.h"
-#include "patterns/leader_election/leader_completeness.h"
-#include "patterns/leader_election/log_matching.h"
-#include "patterns/leader_election/one_vote_per_term.h"
-#include "patterns/leader_election/state_machine_safety.h"
-#include "services/data/machines.h"
+#include "parts/data/machines.h"
+#include "parts/kit/linearizability.h"
+#include "parts/raft/checks/commit_liveness.h"
+#include "parts/raft/checks/election_liveness.h"
+#include "parts/raft/checks/election_safety.h"
+#include "parts/raft/checks/exactly_once.h"
+#include "parts/raft/checks/leader_completeness.h"
+#include "parts/raft/checks/log_matching.h"
+#include "parts/raft/checks/one_vote_per_term.h"
+#include "parts/raft/checks/state_machine_safety.h"
 
 namespace orrery {
 

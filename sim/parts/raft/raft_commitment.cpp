@@ -1,10 +1,10 @@
 // Commitment: sections 5.3 and 5.4.2, and how committed entries reach the state machine.
 #include <algorithm>
 
-#include "patterns/leader_election/raft.h"
-#include "patterns/leader_election/raft_events.h"
-#include "services/data/journal.h"
-#include "services/protocol/fencing_token.h"
+#include "parts/data/journal.h"
+#include "parts/protocol/fencing_token.h"
+#include "parts/raft/raft.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

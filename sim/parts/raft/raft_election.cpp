@@ -1,7 +1,7 @@
 // Elections: sections 5.2 and 5.4.1, RequestVote of figure 2, and PreVote of the dissertation's section 9.6.
-#include "core/check.h"
-#include "patterns/leader_election/raft.h"
-#include "patterns/leader_election/raft_events.h"
+#include "base/core/check.h"
+#include "parts/raft/raft.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

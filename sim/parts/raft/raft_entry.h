@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/message.h"
-#include "patterns/leader_election/raft_configuration.h"
-#include "services/protocol/digest.h"
-#include "services/protocol/service_call.h"
+#include "base/core/message.h"
+#include "parts/protocol/digest.h"
+#include "parts/protocol/service_call.h"
+#include "parts/raft/raft_configuration.h"
 
 namespace orrery::raft {
 

@@ -1,9 +1,9 @@
 // What a Raft server shows of itself: the names of its events, timers and orders.
 #pragma once
 
-#include "core/context.h"
-#include "patterns/leader_election/log_events.h"
-#include "services/election/election_events.h"
+#include "base/core/context.h"
+#include "parts/election/election_events.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery::raft {
 

@@ -1,5 +1,5 @@
-#include "patterns/leader_election/raft_forwarder.h"
-#include "services/calls/spans.h"
+#include "parts/raft/raft_forwarder.h"
+#include "parts/calls/spans.h"
 
 #include <algorithm>
 #include <utility>

@@ -6,7 +6,7 @@
 #include <deque>
 #include <map>
 
-#include "services/server/server.h"
+#include "parts/server/server.h"
 
 namespace orrery::raft {
 

@@ -1,8 +1,8 @@
 // What a group of Raft servers promises about its leader.
 #pragma once
 
-#include "kit/node_kind.h"
-#include "patterns/leader_election/log_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery {
 

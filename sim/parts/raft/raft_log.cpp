@@ -1,8 +1,8 @@
-#include "patterns/leader_election/raft_log.h"
+#include "parts/raft/raft_log.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::raft {
 

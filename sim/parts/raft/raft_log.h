@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/storage.h"
-#include "patterns/leader_election/raft_entry.h"
+#include "base/core/storage.h"
+#include "parts/raft/raft_entry.h"
 
 namespace orrery::raft {
 

@@ -10,7 +10,7 @@
 #include <map>
 #include <span>
 
-#include "patterns/leader_election/raft_settings.h"
+#include "parts/raft/raft_settings.h"
 
 namespace orrery::raft {
 

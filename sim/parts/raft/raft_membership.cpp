@@ -5,8 +5,8 @@
 // two leaders in turn could each begin one, and the two need not overlap (the flaw found in 2015).
 #include <algorithm>
 
-#include "patterns/leader_election/raft.h"
-#include "patterns/leader_election/raft_events.h"
+#include "parts/raft/raft.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

@@ -4,10 +4,10 @@
 
 #include <cstdint>
 
-#include "core/message.h"
-#include "patterns/leader_election/raft_entry.h"
-#include "patterns/leader_election/raft_rounds.h"
-#include "patterns/leader_election/raft_snapshot.h"
+#include "base/core/message.h"
+#include "parts/raft/raft_entry.h"
+#include "parts/raft/raft_rounds.h"
+#include "parts/raft/raft_snapshot.h"
 
 namespace orrery::raft {
 

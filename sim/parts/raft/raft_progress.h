@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "core/ring.h"
-#include "core/time.h"
-#include "patterns/leader_election/raft_entry.h"
+#include "base/core/ring.h"
+#include "base/core/time.h"
+#include "parts/raft/raft_entry.h"
 
 namespace orrery::raft {
 

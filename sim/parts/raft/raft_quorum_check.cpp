@@ -1,7 +1,7 @@
 // CheckQuorum: a leader without a majority gives up, so that its clients look for another (dissertation, section 6.2).
 // The other half of it, that servers which hear a leader ignore requests for votes, stands where those arrive.
-#include "patterns/leader_election/raft.h"
-#include "patterns/leader_election/raft_events.h"
+#include "parts/raft/raft.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

@@ -3,8 +3,8 @@
 // election follows, so safety does not depend on anything here.
 #include <algorithm>
 
-#include "patterns/leader_election/raft.h"
-#include "patterns/leader_election/raft_events.h"
+#include "parts/raft/raft.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

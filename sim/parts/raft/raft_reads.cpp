@@ -2,7 +2,7 @@
 //
 // A leader's state machine answers a read as soon as it is certain that no other leader had committed anything by the
 // time the read came in: a majority has answered a round of messages that began since then.
-#include "patterns/leader_election/raft.h"
+#include "parts/raft/raft.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
 // Log replication: section 5.3, and AppendEntries of figure 2.
 #include <algorithm>
 
-#include "patterns/leader_election/raft.h"
-#include "patterns/leader_election/raft_events.h"
+#include "parts/raft/raft.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

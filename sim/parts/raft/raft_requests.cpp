@@ -1,6 +1,6 @@
 // Clients, and services that ask for them: section 8 of the paper, and chapter 6 of the dissertation.
-#include "patterns/leader_election/raft.h"
-#include "services/calls/reasons.h"
+#include "parts/raft/raft.h"
+#include "parts/calls/reasons.h"
 
 namespace orrery {
 

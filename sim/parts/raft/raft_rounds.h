@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
-#include "core/check.h"
-#include "core/ring.h"
-#include "core/time.h"
+#include "base/core/check.h"
+#include "base/core/ring.h"
+#include "base/core/time.h"
 
 namespace orrery::raft {
 

@@ -1,8 +1,8 @@
-#include "patterns/leader_election/raft_settings.h"
+#include "parts/raft/raft_settings.h"
 
-#include "patterns/leader_election/raft.h"
-#include "services/data/machines.h"
-#include "services/protocol/reset_after.h"
+#include "parts/data/machines.h"
+#include "parts/protocol/reset_after.h"
+#include "parts/raft/raft.h"
 
 namespace orrery {
 

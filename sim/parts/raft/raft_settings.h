@@ -3,9 +3,9 @@
 
 #include <optional>
 
-#include "core/context.h"
-#include "core/parameters.h"
-#include "patterns/leader_election/raft_entry.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
+#include "parts/raft/raft_entry.h"
 
 namespace orrery::raft {
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <span>
 
-#include "core/ids.h"
+#include "base/core/ids.h"
 
 namespace orrery::raft {
 

@@ -5,9 +5,9 @@
 // is a snapshot and all entries after it.
 #include <algorithm>
 
-#include "core/check.h"
-#include "patterns/leader_election/raft.h"
-#include "patterns/leader_election/raft_events.h"
+#include "base/core/check.h"
+#include "parts/raft/raft.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

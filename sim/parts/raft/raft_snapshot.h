@@ -3,9 +3,9 @@
 
 #include <memory>
 
-#include "patterns/leader_election/raft_entry.h"
-#include "services/data/change_log.h"
-#include "services/data/data.h"
+#include "parts/data/change_log.h"
+#include "parts/data/data.h"
+#include "parts/raft/raft_entry.h"
 
 namespace orrery::raft {
 

@@ -1,8 +1,8 @@
-#include "patterns/leader_election/raft_state.h"
+#include "parts/raft/raft_state.h"
 
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::raft {
 

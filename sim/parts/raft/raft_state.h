@@ -1,8 +1,8 @@
 // What a Raft server must not forget beside its log (figure 2, "persistent state"): its term and its vote.
 #pragma once
 
-#include "core/context.h"
-#include "patterns/leader_election/raft_entry.h"
+#include "base/core/context.h"
+#include "parts/raft/raft_entry.h"
 
 namespace orrery::raft {
 

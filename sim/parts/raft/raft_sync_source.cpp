@@ -1,9 +1,9 @@
-#include "patterns/leader_election/raft_sync_source.h"
+#include "parts/raft/raft_sync_source.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "patterns/leader_election/raft_events.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery::raft {
 

@@ -13,8 +13,8 @@
 
 #include <optional>
 
-#include "patterns/leader_election/raft_messages.h"
-#include "patterns/leader_election/raft_settings.h"
+#include "parts/raft/raft_messages.h"
+#include "parts/raft/raft_settings.h"
 
 namespace orrery::raft {
 

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "core/ids.h"
+#include "base/core/ids.h"
 
 namespace orrery::raft {
 

@@ -1,6 +1,6 @@
 // Leadership transfer: dissertation, section 3.10.
-#include "patterns/leader_election/raft.h"
-#include "patterns/leader_election/raft_events.h"
+#include "parts/raft/raft.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "services/server/call_plan.h"
+#include "parts/server/call_plan.h"
 
 #include <algorithm>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

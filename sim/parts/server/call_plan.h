@@ -1,8 +1,8 @@
 // The steps that a service's `calls` stand for if it has no `handles`.
 #pragma once
 
-#include "core/parameters.h"
-#include "kit/steps.h"
+#include "base/core/parameters.h"
+#include "parts/kit/steps.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // The setting `data_audit` of a service: it records what it stores, so that a checker can compare values.
 #pragma once
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
-#include "services/server/keep_alive.h"
+#include "parts/server/keep_alive.h"
 
-#include "services/protocol/connection_close.h"
-#include "services/protocol/timer_key.h"
+#include "parts/protocol/connection_close.h"
+#include "parts/protocol/timer_key.h"
 
 namespace orrery {
 

@@ -7,8 +7,8 @@
 #include <map>
 #include <optional>
 
-#include "core/context.h"
-#include "services/protocol/service_call.h"
+#include "base/core/context.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery {
 

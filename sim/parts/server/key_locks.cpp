@@ -1,9 +1,9 @@
-#include "services/server/key_locks.h"
+#include "parts/server/key_locks.h"
 
 #include <algorithm>
 
-#include "services/calls/spans.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/spans.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery {
 

@@ -6,9 +6,9 @@
 #include <optional>
 #include <set>
 
-#include "core/context.h"
-#include "core/parameters.h"
-#include "services/protocol/service_call.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "services/server/probe_handlers.h"
+#include "parts/server/probe_handlers.h"
 
 #include <algorithm>
 #include <vector>
@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
-#include "kit/system_graph.h"
+#include "base/core/value_text.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/name.h"
+#include "base/core/name.h"
 
 namespace orrery {
 

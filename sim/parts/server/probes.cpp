@@ -1,6 +1,6 @@
-#include "services/server/probes.h"
+#include "parts/server/probes.h"
 
-#include "services/protocol/service_events.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery {
 

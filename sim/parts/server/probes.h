@@ -1,9 +1,9 @@
 // How a server responds to health probes. WorkerPool queues them, and a service can run a handler for one.
 #pragma once
 
-#include "core/context.h"
-#include "services/protocol/health_probe.h"
-#include "services/protocol/service_call.h"
+#include "base/core/context.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "services/server/request_queue.h"
+#include "parts/server/request_queue.h"
 
 #include <cmath>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -12,8 +12,8 @@
 #include <deque>
 #include <optional>
 
-#include "core/parameters.h"
-#include "core/time.h"
+#include "base/core/parameters.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

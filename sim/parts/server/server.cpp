@@ -1,10 +1,10 @@
-#include "services/server/server.h"
+#include "parts/server/server.h"
 
-#include "services/calls/spans.h"
-#include "services/protocol/bulk_rows.h"
-#include "services/protocol/handshake.h"
-#include "services/protocol/service_events.h"
-#include "services/server/probes.h"
+#include "parts/calls/spans.h"
+#include "parts/protocol/bulk_rows.h"
+#include "parts/protocol/handshake.h"
+#include "parts/protocol/service_events.h"
+#include "parts/server/probes.h"
 
 namespace orrery {
 

@@ -2,11 +2,11 @@
 // requests during an outage, and rejects new requests while the process stops. The kind handles what is admitted.
 #pragma once
 
-#include "core/context.h"
-#include "core/message_size.h"
-#include "services/calls/caller.h"
-#include "services/protocol/service_call.h"
-#include "services/server/keep_alive.h"
+#include "base/core/context.h"
+#include "base/core/message_size.h"
+#include "parts/calls/caller.h"
+#include "parts/protocol/service_call.h"
+#include "parts/server/keep_alive.h"
 
 namespace orrery {
 

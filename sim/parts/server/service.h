@@ -19,7 +19,7 @@
 // With `data` it is a store: what a request asks for is done to the data, which are on its disk before it answers, and
 // others can follow its changes. Without `data`, the response carries the result of the call that holds the data.
 //
-// Calls after the commit, such as publishing (kit/steps.h), follow a successful write and precede the response. If one
+// Calls after the commit, such as publishing (parts/kit/steps.h), follow a successful write and precede the response. If one
 // fails, the response is an error although the write stands; a retry of the request then repeats only those calls.
 //
 // A handler's leading delays pass before the request queues, and its trailing ones just before the response leaves.
@@ -34,17 +34,17 @@
 #include <utility>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/node.h"
-#include "core/parameters.h"
-#include "core/ring.h"
-#include "core/slab.h"
-#include "kit/roles.h"
-#include "services/calls/step_runner.h"
-#include "services/data/store_copy.h"
-#include "services/server/key_locks.h"
-#include "services/server/server.h"
-#include "services/server/worker_pool.h"
+#include "base/core/flat_table.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "base/core/ring.h"
+#include "base/core/slab.h"
+#include "parts/calls/step_runner.h"
+#include "parts/data/store_copy.h"
+#include "parts/kit/roles.h"
+#include "parts/server/key_locks.h"
+#include "parts/server/server.h"
+#include "parts/server/worker_pool.h"
 
 namespace orrery {
 

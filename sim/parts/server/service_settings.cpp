@@ -1,7 +1,7 @@
 // The settings of a service, and what must hold between them.
-#include "services/calls/policies.h"
-#include "services/server/data_audit.h"
-#include "services/server/service.h"
+#include "parts/calls/policies.h"
+#include "parts/server/data_audit.h"
+#include "parts/server/service.h"
 
 namespace orrery {
 

@@ -1,13 +1,13 @@
-#include "services/server/shared_cache.h"
+#include "parts/server/shared_cache.h"
 
 #include <algorithm>
 
-#include "kit/measure_events.h"
-#include "kit/store_operations.h"
-#include "services/calls/call_events.h"
-#include "services/data/journal.h"
-#include "services/data/machines.h"
-#include "services/protocol/health_probe.h"
+#include "parts/calls/call_events.h"
+#include "parts/data/journal.h"
+#include "parts/data/machines.h"
+#include "parts/kit/measure_events.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/health_probe.h"
 
 namespace orrery {
 

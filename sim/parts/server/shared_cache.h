@@ -5,12 +5,12 @@
 #include <map>
 #include <vector>
 
-#include "core/slab.h"
-#include "kit/metric.h"
-#include "kit/node_kind.h"
-#include "services/calls/caller_set.h"
-#include "services/server/server.h"
-#include "services/server/worker_pool.h"
+#include "base/core/slab.h"
+#include "parts/calls/caller_set.h"
+#include "parts/kit/metric.h"
+#include "parts/kit/node_kind.h"
+#include "parts/server/server.h"
+#include "parts/server/worker_pool.h"
 
 namespace orrery {
 

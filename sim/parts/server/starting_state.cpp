@@ -1,4 +1,4 @@
-#include "services/server/starting_state.h"
+#include "parts/server/starting_state.h"
 
 #include <deque>
 

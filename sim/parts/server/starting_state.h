@@ -1,7 +1,7 @@
 // Settings for the state in which an instance starts. A kind gets them according to its roles.
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

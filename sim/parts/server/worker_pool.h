@@ -11,19 +11,19 @@
 #include <optional>
 #include <utility>
 
-#include "core/check.h"
-#include "core/context.h"
-#include "core/distribution.h"
-#include "core/flat_table.h"
-#include "core/parameters.h"
-#include "core/slab.h"
-#include "services/calls/spans.h"
-#include "services/protocol/service_call.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/stretched.h"
-#include "services/protocol/timer_key.h"
-#include "services/server/probes.h"
-#include "services/server/request_queue.h"
+#include "base/core/check.h"
+#include "base/core/context.h"
+#include "base/core/distribution.h"
+#include "base/core/flat_table.h"
+#include "base/core/parameters.h"
+#include "base/core/slab.h"
+#include "parts/calls/spans.h"
+#include "parts/protocol/service_call.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/stretched.h"
+#include "parts/protocol/timer_key.h"
+#include "parts/server/probes.h"
+#include "parts/server/request_queue.h"
 
 namespace orrery {
 

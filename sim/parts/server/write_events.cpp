@@ -1,9 +1,9 @@
-#include "services/server/write_events.h"
+#include "parts/server/write_events.h"
 
 #include <algorithm>
 
-#include "kit/store_operations.h"
-#include "services/data/machines.h"
+#include "parts/data/machines.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 

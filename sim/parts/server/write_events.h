@@ -1,7 +1,7 @@
 // Rebuilds the event that a store records for a write, from the request and its response.
 #pragma once
 
-#include "services/data/state_machine.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery {
 

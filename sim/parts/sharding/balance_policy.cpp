@@ -1,4 +1,4 @@
-#include "patterns/sharding/balance_policy.h"
+#include "parts/sharding/balance_policy.h"
 
 #include <algorithm>
 #include <set>

@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "services/data/hashing.h"
+#include "parts/data/hashing.h"
 
 namespace orrery::sharding {
 

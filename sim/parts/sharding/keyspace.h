@@ -6,10 +6,10 @@
 #include <memory>
 #include <vector>
 
-#include "core/message.h"
-#include "patterns/sharding/key_text.h"
-#include "services/data/shard_map.h"
-#include "services/data/state_machine.h"
+#include "base/core/message.h"
+#include "parts/data/shard_map.h"
+#include "parts/data/state_machine.h"
+#include "parts/sharding/key_text.h"
 
 namespace orrery::sharding {
 

@@ -2,8 +2,8 @@
 // `b`.
 #pragma once
 
-#include "core/observed.h"
-#include "services/data/shard_map.h"
+#include "base/core/observed.h"
+#include "parts/data/shard_map.h"
 
 namespace orrery::sharding {
 
@@ -17,7 +17,7 @@ inline constexpr Word kSteady{"steady"}, kGiving{"giving", Standing::undecided},
 inline constexpr Word kMovingWords[] = {kSteady, kGiving, kTaking};
 inline constexpr Field kMoving{"hand_over", ValueType::name, kMovingWords, Shown::as_text, "{}", Weight::detail};
 
-// The directory, beside the events of services/data/shard_map.h: peer: a shard, c: the epoch from which it holds.
+// The directory, beside the events of parts/data/shard_map.h: peer: a shard, c: the epoch from which it holds.
 inline constexpr DomainEvent kMoveCancelled{"move_cancelled", Tone::plain, Weight::detail,
                                             "cancels the migration of range {a}..{b} to {peer}"};
 inline constexpr DomainEvent kMoveFailed{
@@ -137,7 +137,7 @@ inline constexpr DomainEvent kClusterDown{
     "rejects all requests: a slot has no master, or most masters are unreachable"};
 inline constexpr DomainEvent kClusterUp{"cluster_up", Tone::serving, Weight::story, "serves requests again"};
 
-// Orders, beside those of services/data/shard_map.h; peer: the shard that they are about, value: the key whose range is to
+// Orders, beside those of parts/data/shard_map.h; peer: the shard that they are about, value: the key whose range is to
 // go there, or to be split before it.
 inline constexpr Name kAbandonShard{"abandon-shard"};
 inline constexpr Name kMoveRange{"move-range"}, kSplitRange{"split-range"};

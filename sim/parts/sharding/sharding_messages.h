@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/message.h"
-#include "patterns/sharding/balance_policy.h"
-#include "patterns/sharding/keyspace.h"
+#include "base/core/message.h"
+#include "parts/sharding/balance_policy.h"
+#include "parts/sharding/keyspace.h"
 
 namespace orrery::sharding {
 

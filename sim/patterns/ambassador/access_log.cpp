@@ -1,6 +1,6 @@
 #include "patterns/ambassador/access_log.h"
 
-#include "patterns/ambassador/ambassador_events.h"
+#include "parts/calls/ambassador_events.h"
 
 namespace orrery::ambassador {
 

@@ -4,9 +4,9 @@
 #include <array>
 #include <cstdint>
 
-#include "core/context.h"
-#include "patterns/ambassador/ambassador_events.h"
-#include "services/protocol/service_call.h"
+#include "base/core/context.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery::ambassador {
 

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "services/deployment/deployment_events.h"
+#include "parts/deployment/deployment_events.h"
 
 namespace orrery {
 

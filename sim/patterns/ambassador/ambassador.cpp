@@ -5,14 +5,14 @@
 
 #include <fmt/format.h>
 
-#include "patterns/ambassador/ambassador_events.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies/isolation.h"
-#include "services/calls/reasons.h"
-#include "services/data/journal.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/stretched.h"
-#include "services/protocol/timer_key.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies/isolation.h"
+#include "parts/calls/reasons.h"
+#include "parts/data/journal.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/stretched.h"
+#include "parts/protocol/timer_key.h"
 
 namespace orrery {
 

@@ -6,10 +6,10 @@
 //   ended at once: there is no endpoint, or the route's timeout runs out before it is forwarded
 //
 // The route's timeout is the call's `deadline`; here it counts from the request's arrival, so that waiting is within it
-// and no request takes longer. `limits` are Envoy's thresholds (services/calls/upstream_limits.h): an attempt waits for a
+// and no request takes longer. `limits` are Envoy's thresholds (parts/calls/upstream_limits.h): an attempt waits for a
 // connection, a retry anew, and what they turn away is answered as overloaded.
 // Its configuration is the control plane's: what an operator has set it is told again after a restart, before any
-// request comes (faults/fault_effects.h).
+// request comes (engine/faults/fault_effects.h).
 #pragma once
 
 #include <memory>
@@ -17,17 +17,17 @@
 #include <string_view>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/node.h"
-#include "core/parameters.h"
-#include "core/slab.h"
+#include "base/core/flat_table.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "base/core/slab.h"
+#include "parts/server/server.h"
 #include "patterns/ambassador/access_log.h"
 #include "patterns/ambassador/connection_pool.h"
 #include "patterns/ambassador/endpoints.h"
 #include "patterns/ambassador/health_checker.h"
 #include "patterns/ambassador/peer_security.h"
 #include "patterns/ambassador/route.h"
-#include "services/server/server.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "patterns/ambassador/ambassador_events.h"
+#include "parts/calls/ambassador_events.h"
 #include "patterns/ambassador/connection_events.h"
 
 namespace orrery {

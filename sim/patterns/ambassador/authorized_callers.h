@@ -6,8 +6,8 @@
 #include <set>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
 
 namespace orrery {
 

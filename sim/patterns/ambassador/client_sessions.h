@@ -7,8 +7,8 @@
 #include <map>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/time.h"
+#include "base/core/ids.h"
+#include "base/core/time.h"
 
 namespace orrery::ambassador {
 

@@ -1,7 +1,7 @@
 // An ambassador's events about connections, certificates, authorization and its upstream log.
 #pragma once
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::ambassador {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "services/calls/call_events.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery::ambassador {
 

@@ -12,13 +12,13 @@
 #include <map>
 #include <optional>
 
-#include "core/context.h"
-#include "core/parameters.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
+#include "parts/calls/caller.h"
+#include "parts/protocol/connection_close.h"
 #include "patterns/ambassador/client_sessions.h"
 #include "patterns/ambassador/connector.h"
 #include "patterns/ambassador/idle_connections.h"
-#include "services/calls/caller.h"
-#include "services/protocol/connection_close.h"
 
 namespace orrery::ambassador {
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "services/calls/connect_timer.h"
-#include "services/calls/held_connections.h"
-#include "services/protocol/stretched.h"
-#include "services/protocol/timer_key.h"
+#include "parts/calls/connect_timer.h"
+#include "parts/calls/held_connections.h"
+#include "parts/protocol/stretched.h"
+#include "parts/protocol/timer_key.h"
 
 namespace orrery::ambassador {
 

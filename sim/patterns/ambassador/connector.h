@@ -7,11 +7,11 @@
 
 #include <map>
 
-#include "core/context.h"
-#include "core/parameters.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
+#include "parts/calls/tcp_connect.h"
+#include "parts/protocol/handshake.h"
 #include "patterns/ambassador/connection_events.h"
-#include "services/calls/tcp_connect.h"
-#include "services/protocol/handshake.h"
 
 namespace orrery::ambassador {
 

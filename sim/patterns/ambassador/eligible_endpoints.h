@@ -5,11 +5,11 @@
 #include <set>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "patterns/ambassador/ambassador_events.h"
-#include "services/calls/call_events.h"
-#include "patterns/ambassador/request_ages.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/metrics/request_ages.h"
 
 namespace orrery {
 

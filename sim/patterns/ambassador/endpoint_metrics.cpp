@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "kit/measure_events.h"
-#include "kit/node_kind.h"
+#include "parts/calls/call_events.h"
+#include "parts/kit/measure_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/metrics/request_events.h"
 #include "patterns/ambassador/connection_events.h"
-#include "services/calls/call_events.h"
-#include "services/metrics/request_events.h"
 
 namespace orrery {
 

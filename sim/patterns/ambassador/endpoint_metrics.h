@@ -1,7 +1,7 @@
 // Metrics of an endpoint as the proxies that call it see it, computed from their upstream logs.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

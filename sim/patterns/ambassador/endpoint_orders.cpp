@@ -1,5 +1,5 @@
 #include "patterns/ambassador/endpoint_orders.h"
-#include "patterns/ambassador/ambassador_events.h"
+#include "parts/calls/ambassador_events.h"
 
 namespace orrery {
 

@@ -6,10 +6,10 @@
 
 #include <string>
 
-#include "core/name.h"
-#include "core/parameters.h"
-#include "faults/fault.h"
-#include "faults/fault_effects.h"
+#include "base/core/name.h"
+#include "base/core/parameters.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/fault_effects.h"
 
 namespace orrery {
 

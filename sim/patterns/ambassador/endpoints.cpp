@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "patterns/ambassador/ambassador_events.h"
-#include "services/calls/call_events.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery::ambassador {
 

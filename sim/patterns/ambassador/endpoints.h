@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/context.h"
-#include "services/calls/endpoint_watch.h"
+#include "base/core/context.h"
+#include "parts/calls/endpoint_watch.h"
 
 namespace orrery::ambassador {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "patterns/ambassador/ambassador_events.h"
-#include "services/protocol/timer_key.h"
-#include "services/server/probe_handlers.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/protocol/timer_key.h"
+#include "parts/server/probe_handlers.h"
 
 namespace orrery::ambassador {
 

@@ -1,5 +1,5 @@
 // Asks every endpoint now and then whether it is well, and tells the Endpoints what it comes to believe
-// (services/calls/policies/health_check.h says when it changes its mind). After Envoy's active health checks.
+// (parts/calls/policies/health_check.h says when it changes its mind). After Envoy's active health checks.
 //
 //   due --probe sent--> asked --report, or none in time--> waits for the interval --> due
 #pragma once
@@ -8,14 +8,14 @@
 #include <string>
 #include <vector>
 
-#include "core/context.h"
-#include "core/flat_table.h"
-#include "core/parameters.h"
-#include "kit/system_graph.h"
+#include "base/core/context.h"
+#include "base/core/flat_table.h"
+#include "base/core/parameters.h"
+#include "parts/calls/policies/health_check.h"
+#include "parts/calls/tcp_connect.h"
+#include "parts/kit/system_graph.h"
+#include "parts/protocol/health_probe.h"
 #include "patterns/ambassador/endpoints.h"
-#include "services/calls/policies/health_check.h"
-#include "services/calls/tcp_connect.h"
-#include "services/protocol/health_probe.h"
 
 namespace orrery::ambassador {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "services/calls/held_connections.h"
-#include "services/protocol/timer_key.h"
+#include "parts/calls/held_connections.h"
+#include "parts/protocol/timer_key.h"
 
 namespace orrery::ambassador {
 

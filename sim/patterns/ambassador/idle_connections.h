@@ -9,8 +9,8 @@
 #include <map>
 #include <optional>
 
-#include "core/context.h"
-#include "core/parameters.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
 #include "patterns/ambassador/connection_events.h"
 
 namespace orrery::ambassador {

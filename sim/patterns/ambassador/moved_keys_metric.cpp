@@ -1,8 +1,8 @@
 #include "patterns/ambassador/moved_keys_metric.h"
 
-#include "core/check.h"
-#include "kit/node_kind.h"
-#include "services/calls/call_events.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

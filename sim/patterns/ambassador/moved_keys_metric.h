@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "kit/measure.h"
+#include "parts/kit/measure.h"
 
 namespace orrery {
 

@@ -1,11 +1,13 @@
 // Ambassador: a proxy beside its application, which calls remote services for it.
 #include <optional>
 
-#include "faults/command_offers.h"
-#include "kit/pattern.h"
+#include "engine/faults/command_offers.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/policies.h"
+#include "parts/calls/products.h"
+#include "parts/kit/pattern.h"
 #include "patterns/ambassador/access_log_totals.h"
 #include "patterns/ambassador/ambassador.h"
-#include "patterns/ambassador/ambassador_events.h"
 #include "patterns/ambassador/authorized_callers.h"
 #include "patterns/ambassador/concurrent_retries.h"
 #include "patterns/ambassador/connection_events.h"
@@ -17,8 +19,6 @@
 #include "patterns/ambassador/proxy_metrics.h"
 #include "patterns/ambassador/retry_limit.h"
 #include "patterns/ambassador/route_timeout.h"
-#include "services/calls/policies.h"
-#include "services/calls/products.h"
 
 namespace orrery {
 namespace {

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "kit/node_kind.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
+#include "parts/calls/spans.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/ambassador/connection_events.h"
-#include "services/calls/spans.h"
-#include "text/words.h"
 
 namespace orrery::ambassador {
 

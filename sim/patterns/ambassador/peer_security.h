@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "core/context.h"
-#include "kit/system_graph.h"
-#include "services/protocol/handshake.h"
-#include "services/protocol/service_call.h"
+#include "base/core/context.h"
+#include "parts/kit/system_graph.h"
+#include "parts/protocol/handshake.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery::ambassador {
 

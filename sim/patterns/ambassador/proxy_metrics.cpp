@@ -1,10 +1,10 @@
 #include "patterns/ambassador/proxy_metrics.h"
 
-#include "kit/node_kind.h"
-#include "patterns/ambassador/ambassador_events.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/metrics/request_events.h"
 #include "patterns/ambassador/connection_events.h"
-#include "services/calls/call_events.h"
-#include "services/metrics/request_events.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // What comes to an ambassador and what it sends on.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

@@ -6,10 +6,10 @@
 #include <map>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "patterns/ambassador/ambassador_events.h"
-#include "services/calls/call_events.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
 
 namespace orrery {
 

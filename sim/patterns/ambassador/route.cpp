@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "services/calls/call_events.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery::ambassador {
 

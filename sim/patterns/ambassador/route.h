@@ -6,9 +6,9 @@
 #include <span>
 #include <string>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
+#include "parts/calls/caller_set.h"
 #include "patterns/ambassador/endpoints.h"
-#include "services/calls/caller_set.h"
 
 namespace orrery::ambassador {
 

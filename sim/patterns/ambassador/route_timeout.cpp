@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
-#include "faults/fault.h"
+#include "engine/faults/fault.h"
 
 namespace orrery {
 

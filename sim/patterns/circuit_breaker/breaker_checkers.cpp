@@ -1,7 +1,7 @@
 #include "patterns/circuit_breaker/breaker_checkers.h"
 
-#include "services/calls/breaker/breaker_events.h"
-#include "services/calls/call_events.h"
+#include "parts/calls/breaker/breaker_events.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery {
 

@@ -4,8 +4,8 @@
 #include <limits>
 #include <utility>
 
-#include "faults/fault.h"
-#include "services/calls/call_events.h"
+#include "engine/faults/fault.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery {
 

@@ -13,9 +13,9 @@
 #include <utility>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "patterns/ambassador/request_ages.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/metrics/request_ages.h"
 
 namespace orrery {
 

@@ -4,9 +4,9 @@
 #include <map>
 #include <string>
 
-#include "core/check.h"
-#include "faults/fault.h"
-#include "kit/node_kind.h"
+#include "base/core/check.h"
+#include "engine/faults/fault.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -3,8 +3,8 @@
 
 #include <map>
 
-#include "kit/measure.h"
-#include "services/calls/breaker/breaker_history.h"
+#include "parts/calls/breaker/breaker_history.h"
+#include "parts/kit/measure.h"
 
 namespace orrery {
 

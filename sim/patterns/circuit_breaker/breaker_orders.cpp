@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "services/calls/breaker/breaker_events.h"
+#include "base/core/check.h"
+#include "parts/calls/breaker/breaker_events.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 #include "patterns/circuit_breaker/call_checkers.h"
 
+#include "parts/calls/call_stack.h"
 #include "patterns/circuit_breaker/breaker_checkers.h"
-#include "services/calls/call_stack.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
 // Circuit breaker: a policy that any caller can hold, so it has no node kind of its own.
-#include "kit/pattern.h"
-#include "faults/command_offers.h"
+#include "parts/kit/pattern.h"
+#include "engine/faults/command_offers.h"
 #include "patterns/circuit_breaker/breaker_metrics.h"
 #include "patterns/circuit_breaker/breaker_orders.h"
 #include "patterns/circuit_breaker/call_checkers.h"
-#include "services/calls/breaker/breaker_events.h"
+#include "parts/calls/breaker/breaker_events.h"
 
 namespace orrery {
 namespace {

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "kit/node_kind.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "services/metrics/request_events.h"
+#include "base/core/check.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/metrics/request_events.h"
+#include "parts/pubsub/broker_events.h"
 
 namespace orrery {
 

@@ -5,10 +5,10 @@
 #include <set>
 #include <vector>
 
-#include "kit/measure.h"
-#include "kit/window_state.h"
-#include "services/data/commit_history.h"
-#include "services/metrics/open_requests.h"
+#include "parts/data/commit_history.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/window_state.h"
+#include "parts/metrics/open_requests.h"
 
 namespace orrery {
 

@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "services/data/commit_history.h"
+#include "parts/data/commit_history.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 

@@ -7,9 +7,9 @@
 #include <memory>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "patterns/cqrs/changes_arrive.h"
-#include "patterns/cqrs/event_path.h"
+#include "base/core/flat_table.h"
+#include "parts/pubsub/changes_arrive.h"
+#include "parts/pubsub/event_path.h"
 
 namespace orrery {
 

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "kit/node_kind.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "services/deployment/phase.h"
+#include "parts/deployment/phase.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/pubsub/broker_events.h"
 
 namespace orrery::cqrs {
 

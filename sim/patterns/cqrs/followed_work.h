@@ -10,10 +10,10 @@
 #include <optional>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "kit/system_graph.h"
+#include "base/core/flat_table.h"
+#include "parts/kit/system_graph.h"
+#include "parts/pubsub/event_path.h"
 #include "patterns/cqrs/cqrs_metrics.h"
-#include "patterns/cqrs/event_path.h"
 
 namespace orrery::cqrs {
 

@@ -6,8 +6,8 @@
 #include <span>
 #include <vector>
 
-#include "core/parameters.h"
-#include "services/data/outbox.h"
+#include "base/core/parameters.h"
+#include "parts/data/outbox.h"
 
 namespace orrery {
 

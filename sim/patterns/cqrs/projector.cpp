@@ -4,13 +4,13 @@
 #include <numeric>
 #include <utility>
 
-#include "core/log_compaction.h"
-#include "kit/node_kind.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "services/calls/spans.h"
-#include "services/data/change_log.h"
-#include "services/data/journal.h"
-#include "services/protocol/stretched.h"
+#include "base/core/log_compaction.h"
+#include "parts/calls/spans.h"
+#include "parts/data/change_log.h"
+#include "parts/data/journal.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/stretched.h"
 
 namespace orrery {
 

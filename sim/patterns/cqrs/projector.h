@@ -13,13 +13,13 @@
 #include <optional>
 #include <vector>
 
-#include "core/distribution.h"
-#include "core/flat_table.h"
-#include "kit/client_records.h"
-#include "patterns/event_sourcing/aggregate.h"
-#include "services/data/journal.h"
-#include "services/events/event_reader.h"
-#include "services/events/failure_policy.h"
+#include "base/core/distribution.h"
+#include "base/core/flat_table.h"
+#include "parts/data/journal.h"
+#include "parts/events/aggregate.h"
+#include "parts/events/event_reader.h"
+#include "parts/events/failure_policy.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery {
 

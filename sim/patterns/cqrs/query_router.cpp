@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "patterns/cqrs/cqrs_events.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/data/journal.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/data/journal.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery {
 

@@ -10,11 +10,11 @@
 #include <memory>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
-#include "core/slab.h"
-#include "services/calls/caller_set.h"
-#include "services/server/server.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "base/core/slab.h"
+#include "parts/calls/caller_set.h"
+#include "parts/server/server.h"
 
 namespace orrery {
 

@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/cqrs/event_path.h"
-#include "services/calls/caller.h"
-#include "services/calls/spans.h"
-#include "services/data/journal.h"
+#include "parts/calls/caller.h"
+#include "parts/calls/spans.h"
+#include "parts/data/journal.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/pubsub/event_path.h"
 
 namespace orrery {
 

@@ -9,8 +9,8 @@
 #include <memory>
 #include <vector>
 
+#include "parts/server/service.h"
 #include "patterns/cqrs/projector.h"
-#include "services/server/service.h"
 
 namespace orrery {
 

@@ -6,16 +6,16 @@
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/cqrs/event_path.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/kafka/producer.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/data/change_log.h"
-#include "services/data/journal.h"
-#include "services/protocol/stretched.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/data/change_log.h"
+#include "parts/data/journal.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/stretched.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/event_path.h"
+#include "parts/pubsub/kafka/producer.h"
 
 namespace orrery {
 

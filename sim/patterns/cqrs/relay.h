@@ -17,11 +17,11 @@
 #include <span>
 #include <vector>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
+#include "parts/election/leader_task.h"
+#include "parts/events/event_reader.h"
+#include "parts/events/topic_writer.h"
 #include "patterns/cqrs/outbox_poller.h"
-#include "services/election/leader_task.h"
-#include "services/events/event_reader.h"
-#include "services/events/topic_writer.h"
 
 namespace orrery {
 

@@ -6,16 +6,16 @@
 #include <utility>
 #include <vector>
 
-#include "kit/measure.h"
-#include "kit/node_kind.h"
-#include "kit/system_graph.h"
-#include "kit/window_state.h"
-#include "patterns/cqrs/cqrs_events.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/system_graph.h"
+#include "parts/kit/window_state.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/delivery_account.h"
+#include "parts/pubsub/subscription_metrics.h"
 #include "patterns/cqrs/followed_work.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/delivery_account.h"
-#include "patterns/publish_subscribe/subscription_metrics.h"
 
 namespace orrery {
 

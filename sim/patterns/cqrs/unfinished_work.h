@@ -1,7 +1,7 @@
 // The age of the work that a consumer has not finished, wherever that work is.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

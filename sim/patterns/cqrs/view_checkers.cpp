@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "services/protocol/service_events.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/kit/client_records.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery {
 

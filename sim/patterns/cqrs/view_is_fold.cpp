@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/publish_subscribe/broker_events.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/pubsub/broker_events.h"
 
 namespace orrery {
 

@@ -7,11 +7,11 @@
 #include <set>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "kit/node_kind.h"
-#include "patterns/cqrs/event_path.h"
-#include "services/data/commit_history.h"
+#include "parts/data/commit_history.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/kit/node_kind.h"
+#include "parts/pubsub/event_path.h"
 
 namespace orrery {
 

@@ -6,7 +6,7 @@
 #include <map>
 #include <utility>
 
-#include "patterns/event_sourcing/aggregate.h"
+#include "parts/events/aggregate.h"
 
 namespace orrery {
 

@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "kit/client_records.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/calls/call_events.h"
-#include "services/calls/spans.h"
-#include "services/data/journal.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/stretched.h"
-#include "services/protocol/timer_key.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/spans.h"
+#include "parts/data/journal.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/kit/client_records.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/stretched.h"
+#include "parts/protocol/timer_key.h"
 
 namespace orrery {
 

@@ -18,13 +18,13 @@
 #include <optional>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/node.h"
-#include "core/parameters.h"
+#include "base/core/flat_table.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/server/key_locks.h"
+#include "parts/server/server.h"
 #include "patterns/event_sourcing/aggregate_cache.h"
 #include "patterns/event_sourcing/event_messages.h"
-#include "services/server/key_locks.h"
-#include "services/server/server.h"
 
 namespace orrery {
 

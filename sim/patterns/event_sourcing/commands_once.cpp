@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
-#include "kit/node_kind.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/calls/call_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/event_sourcing/store_checkers.h"
 
 namespace orrery {

@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
+#include "parts/data/accounts.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/event_sourcing/sagas.h"
-#include "services/data/accounts.h"
 
 namespace orrery {
 

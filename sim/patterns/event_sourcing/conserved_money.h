@@ -13,10 +13,10 @@
 #include <utility>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "kit/system_graph.h"
-#include "services/data/commit_history.h"
+#include "parts/data/commit_history.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

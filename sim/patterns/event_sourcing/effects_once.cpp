@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "services/data/commit_history.h"
-#include "services/protocol/service_events.h"
+#include "parts/data/commit_history.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/protocol/service_events.h"
+#include "parts/pubsub/broker_events.h"
 
 namespace orrery {
 

@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "services/protocol/service_call.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery {
 

@@ -5,20 +5,20 @@
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/calls/spans.h"
+#include "parts/data/journal.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/events/failure_policy.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/stretched.h"
 #include "patterns/event_sourcing/reader_inbox.h"
 #include "patterns/event_sourcing/sagas.h"
 #include "patterns/event_sourcing/store_orders.h"
 #include "patterns/event_sourcing/subscription_inbox.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/calls/spans.h"
-#include "services/data/journal.h"
-#include "services/events/failure_policy.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/stretched.h"
 
 namespace orrery {
 

@@ -14,12 +14,12 @@
 #include <string>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/parameters.h"
-#include "kit/system_graph.h"
-#include "patterns/event_sourcing/event_domain.h"
+#include "base/core/flat_table.h"
+#include "base/core/parameters.h"
+#include "parts/election/fenced_task.h"
+#include "parts/events/event_domain.h"
+#include "parts/kit/system_graph.h"
 #include "patterns/event_sourcing/event_inbox.h"
-#include "services/election/fenced_task.h"
 
 namespace orrery {
 

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/context.h"
+#include "base/core/context.h"
+#include "parts/data/journal.h"
 #include "patterns/event_sourcing/event_messages.h"
-#include "services/data/journal.h"
 
 namespace orrery::event_sourcing {
 

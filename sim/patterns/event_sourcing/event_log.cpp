@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
-#include "services/protocol/digest.h"
+#include "base/core/check.h"
+#include "parts/protocol/digest.h"
 
 namespace orrery {
 

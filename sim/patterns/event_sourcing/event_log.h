@@ -16,9 +16,9 @@
 #include <optional>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/ring.h"
-#include "services/data/state_machine.h"
+#include "base/core/flat_table.h"
+#include "base/core/ring.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery {
 

@@ -5,10 +5,10 @@
 #include <memory>
 #include <vector>
 
-#include "core/message.h"
-#include "patterns/event_sourcing/aggregate.h"
+#include "base/core/message.h"
+#include "parts/data/delivery.h"
+#include "parts/events/aggregate.h"
 #include "patterns/event_sourcing/event_log.h"
-#include "services/data/delivery.h"
 
 namespace orrery::event_sourcing {
 

@@ -3,16 +3,16 @@
 #include <algorithm>
 #include <utility>
 
-#include "kit/node_kind.h"
-#include "patterns/event_sourcing/aggregate.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
+#include "parts/data/journal.h"
+#include "parts/events/aggregate.h"
+#include "parts/events/event_reader.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/events/lag_survey.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/reset_after.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/store_events.h"
 #include "patterns/event_sourcing/store_orders.h"
-#include "services/data/journal.h"
-#include "services/events/event_reader.h"
-#include "services/events/lag_survey.h"
-#include "services/protocol/reset_after.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
 
 namespace orrery {
 

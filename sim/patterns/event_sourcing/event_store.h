@@ -8,7 +8,7 @@
 //
 // Readers see what is on the disk and nothing else. A snapshot is a help to those who load, and no part of the truth.
 // Who follows the log by position asks for it (Fetch) and keeps the position; for groups of event handlers the store
-// keeps it (subscription.h), for relays it keeps what they have sent (services/data/outbox.h).
+// keeps it (subscription.h), for relays it keeps what they have sent (parts/data/outbox.h).
 //
 // On a graceful stop it delivers no more events, but serves requests until its handlers have answered for those they
 // have. Then it finishes the requests in progress and saves the positions of its subscriptions.
@@ -21,14 +21,14 @@
 #include <variant>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/data/feed.h"
+#include "parts/data/outbox.h"
+#include "parts/data/synced_disk.h"
 #include "patterns/event_sourcing/event_log.h"
 #include "patterns/event_sourcing/event_messages.h"
 #include "patterns/event_sourcing/subscription.h"
-#include "services/data/feed.h"
-#include "services/data/outbox.h"
-#include "services/data/synced_disk.h"
 
 namespace orrery {
 

@@ -5,8 +5,8 @@
 #include <span>
 #include <string>
 
-#include "patterns/event_sourcing/aggregate.h"
-#include "services/data/commit_history.h"
+#include "parts/data/commit_history.h"
+#include "parts/events/aggregate.h"
 
 namespace orrery {
 

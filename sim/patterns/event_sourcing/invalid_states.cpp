@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "patterns/event_sourcing/event_domain.h"
+#include "parts/events/event_domain.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "kit/pattern_narrator.h"
+#include "parts/kit/pattern_narrator.h"
 #include "patterns/event_sourcing/folded_log.h"
 
 namespace orrery {

@@ -6,9 +6,9 @@
 #include <set>
 #include <utility>
 
-#include "services/data/accounts.h"
-#include "services/data/commit_history.h"
-#include "services/data/orders.h"
+#include "parts/data/accounts.h"
+#include "parts/data/commit_history.h"
+#include "parts/data/orders.h"
 
 namespace orrery::event_sourcing {
 

@@ -1,21 +1,21 @@
 // Event sourcing: what happened is kept, and what is follows from it.
-#include "kit/pattern.h"
-#include "faults/command_offers.h"
-#include "patterns/cqrs/changes_arrive.h"
+#include "parts/kit/pattern.h"
+#include "engine/faults/command_offers.h"
+#include "parts/pubsub/changes_arrive.h"
 #include "patterns/event_sourcing/command_handler.h"
 #include "patterns/event_sourcing/commands_once.h"
 #include "patterns/event_sourcing/conserved_money.h"
 #include "patterns/event_sourcing/effects_once.h"
 #include "patterns/event_sourcing/event_handler.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
+#include "parts/events/event_sourcing_events.h"
 #include "patterns/event_sourcing/event_store.h"
 #include "patterns/event_sourcing/invalid_states.h"
 #include "patterns/event_sourcing/store_checkers.h"
 #include "patterns/event_sourcing/store_metrics.h"
 #include "patterns/event_sourcing/store_orders.h"
-#include "services/election/elected_node.h"
-#include "services/events/feed_source.h"
-#include "services/protocol/health_probe.h"
+#include "parts/election/elected_node.h"
+#include "parts/events/feed_source.h"
+#include "parts/protocol/health_probe.h"
 
 namespace orrery {
 namespace {

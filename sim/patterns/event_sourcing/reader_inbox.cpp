@@ -7,12 +7,12 @@
 #include <string>
 #include <utility>
 
-#include "kit/node_kind.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/data/synced_disk.h"
-#include "services/events/event_reader.h"
-#include "services/events/failure_policy.h"
+#include "parts/data/synced_disk.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/events/event_reader.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/events/failure_policy.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::event_sourcing {
 

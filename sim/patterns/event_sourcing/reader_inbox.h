@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 #include "patterns/event_sourcing/event_inbox.h"
 
 namespace orrery::event_sourcing {

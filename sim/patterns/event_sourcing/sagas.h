@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "kit/system_graph.h"
-#include "patterns/event_sourcing/event_domain.h"
+#include "parts/events/event_domain.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::event_sourcing {
 

@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
+#include "parts/events/event_sourcing_events.h"
+#include "parts/protocol/digest.h"
 #include "patterns/event_sourcing/event_log.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/protocol/digest.h"
 
 namespace orrery {
 

@@ -5,11 +5,11 @@
 #include <map>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "patterns/event_sourcing/aggregate.h"
+#include "parts/data/commit_history.h"
+#include "parts/events/aggregate.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
 #include "patterns/event_sourcing/folded_log.h"
-#include "services/data/commit_history.h"
 
 namespace orrery {
 

@@ -1,9 +1,9 @@
 #include "patterns/event_sourcing/store_metrics.h"
 
-#include "kit/node_kind.h"
-#include "kit/window_state.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/metrics/request_events.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/window_state.h"
+#include "parts/metrics/request_events.h"
 
 namespace orrery {
 

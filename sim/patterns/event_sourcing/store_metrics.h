@@ -1,9 +1,9 @@
 // What is measured of event stores, of command handlers and of event handlers.
 #pragma once
 
-#include "kit/measure_events.h"
+#include "parts/data/commit_history.h"
+#include "parts/kit/measure_events.h"
 #include "patterns/event_sourcing/log_progress.h"
-#include "services/data/commit_history.h"
 
 namespace orrery {
 

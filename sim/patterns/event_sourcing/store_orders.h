@@ -4,7 +4,7 @@
 //   - { at: 20s, truncate-stream: ledger, stream: 7, keep: 10 }
 #pragma once
 
-#include "faults/fault_effects.h"
+#include "engine/faults/fault_effects.h"
 
 namespace orrery {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/data/journal.h"
-#include "services/events/failure_policy.h"
+#include "parts/data/journal.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/events/failure_policy.h"
 
 namespace orrery::event_sourcing {
 

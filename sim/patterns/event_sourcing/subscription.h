@@ -9,12 +9,12 @@
 #include <string>
 #include <vector>
 
-#include "core/context.h"
-#include "core/parameters.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
+#include "parts/data/delivery.h"
+#include "parts/data/journal.h"
 #include "patterns/event_sourcing/event_log.h"
 #include "patterns/event_sourcing/event_messages.h"
-#include "services/data/delivery.h"
-#include "services/data/journal.h"
 
 namespace orrery::event_sourcing {
 

@@ -3,7 +3,7 @@
 #include <deque>
 #include <utility>
 
-#include "patterns/event_sourcing/event_sourcing_events.h"
+#include "parts/events/event_sourcing_events.h"
 
 namespace orrery::event_sourcing {
 

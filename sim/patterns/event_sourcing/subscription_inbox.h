@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 #include "patterns/event_sourcing/event_inbox.h"
 
 namespace orrery::event_sourcing {

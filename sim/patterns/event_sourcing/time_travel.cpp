@@ -1,6 +1,6 @@
 #include "patterns/event_sourcing/time_travel.h"
 
-#include "patterns/event_sourcing/aggregate.h"
+#include "parts/events/aggregate.h"
 
 namespace orrery {
 

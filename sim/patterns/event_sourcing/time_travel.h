@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "services/data/commit_history.h"
+#include "parts/data/commit_history.h"
 
 namespace orrery {
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "kit/measure.h"
-#include "kit/node_kind.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/node_kind.h"
+#include "parts/raft/raft_messages.h"
 #include "patterns/leader_election/classic/classic_messages.h"
-#include "patterns/leader_election/raft_messages.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // The number of messages that elections cost, for Raft, Bully and Chang-Roberts alike.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

@@ -3,9 +3,9 @@
 
 #include <optional>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "patterns/leader_election/group_health.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/raft/checks/group_health.h"
 
 namespace orrery {
 

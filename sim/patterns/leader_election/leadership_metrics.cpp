@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "faults/selector.h"
-#include "kit/node_kind.h"
+#include "base/core/check.h"
+#include "engine/faults/selector.h"
+#include "parts/election/election_events.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/leader_election/classic/classic_events.h"
-#include "services/election/election_events.h"
 
 namespace orrery {
 

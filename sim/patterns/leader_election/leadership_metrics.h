@@ -4,8 +4,8 @@
 // the term in a. Elections without terms have their own events for a candidacy.
 #pragma once
 
-#include "kit/measure.h"
-#include "services/election/leader_history.h"
+#include "parts/election/leader_history.h"
+#include "parts/kit/measure.h"
 
 namespace orrery {
 

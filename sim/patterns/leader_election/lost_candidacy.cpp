@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "services/election/election_events.h"
+#include "parts/election/election_events.h"
 
 namespace orrery {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "core/observed.h"
-#include "kit/pattern_narrator.h"
+#include "base/core/observed.h"
+#include "parts/kit/pattern_narrator.h"
 
 namespace orrery {
 

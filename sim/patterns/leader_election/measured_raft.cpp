@@ -1,6 +1,6 @@
 #include "patterns/leader_election/measured_raft.h"
 
-#include "patterns/leader_election/raft_events.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

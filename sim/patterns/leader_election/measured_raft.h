@@ -5,7 +5,7 @@
 
 #include <memory>
 
-#include "patterns/leader_election/raft.h"
+#include "parts/raft/raft.h"
 
 namespace orrery {
 

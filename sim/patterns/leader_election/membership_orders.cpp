@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "faults/selector.h"
-#include "patterns/leader_election/raft_events.h"
+#include "engine/faults/selector.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "services/election/candidate_events.h"
+#include "parts/election/candidate_events.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
 // Optimistic locking: a write is carried out only where nobody has written since the row was read.
-#include "kit/pattern.h"
+#include "parts/kit/pattern.h"
 #include "patterns/optimistic_locking/row_writer.h"
 #include "patterns/optimistic_locking/versioned_row.h"
-#include "services/data/key_value.h"
-#include "services/protocol/health_probe.h"
-#include "services/protocol/service_events.h"
+#include "parts/data/key_value.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery {
 namespace {

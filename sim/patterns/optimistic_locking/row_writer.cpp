@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/data/journal.h"
-#include "services/data/key_value.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/data/journal.h"
+#include "parts/data/key_value.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

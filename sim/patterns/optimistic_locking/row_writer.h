@@ -16,13 +16,13 @@
 #include <string_view>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
-#include "kit/system_graph.h"
-#include "services/calls/caller_set.h"
-#include "services/calls/policies.h"
-#include "services/calls/retry.h"
-#include "services/protocol/service_call.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/calls/caller_set.h"
+#include "parts/calls/policies.h"
+#include "parts/calls/retry.h"
+#include "parts/kit/system_graph.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery {
 

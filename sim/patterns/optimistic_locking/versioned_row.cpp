@@ -1,7 +1,7 @@
 #include "patterns/optimistic_locking/versioned_row.h"
 
-#include "services/data/journal.h"
-#include "services/data/key_value.h"
+#include "parts/data/journal.h"
+#include "parts/data/key_value.h"
 
 namespace orrery {
 

@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
-#include "core/node.h"
-#include "core/observed.h"
-#include "services/server/server.h"
+#include "base/core/node.h"
+#include "base/core/observed.h"
+#include "parts/server/server.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // The presets of products that elect a leader among their own servers.
 #include <fmt/format.h>
 
-#include "patterns/preset_table.h"
+#include "patterns/presets/preset_table.h"
 
 namespace orrery::products {
 

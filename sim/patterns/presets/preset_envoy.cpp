@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "patterns/preset_proxies.h"
-#include "services/calls/policies/balancer.h"
+#include "parts/calls/policies/balancer.h"
+#include "patterns/presets/preset_proxies.h"
 
 namespace orrery::products {
 

@@ -1,8 +1,8 @@
 // The preset of HAProxy. tests/differential compares it with the real program.
 #include <algorithm>
 
-#include "patterns/preset_proxies.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "patterns/presets/preset_proxies.h"
 
 namespace orrery::products {
 

@@ -1,8 +1,8 @@
 // The presets of Kafka and its clients.
 #include <algorithm>
 
-#include "patterns/preset_table.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "patterns/presets/preset_table.h"
 
 namespace orrery::products {
 

@@ -1,10 +1,10 @@
 // The preset of nginx. tests/differential compares it with the real program.
 #include <algorithm>
 
-#include "patterns/preset_proxies.h"
-#include "services/calls/policies/host_set.h"
-#include "text/ascii.h"
-#include "text/words.h"
+#include "base/text/ascii.h"
+#include "base/text/words.h"
+#include "parts/calls/policies/host_set.h"
+#include "patterns/presets/preset_proxies.h"
 
 namespace orrery::products {
 

@@ -1,5 +1,5 @@
 // The preset of Patroni.
-#include "patterns/preset_table.h"
+#include "patterns/presets/preset_table.h"
 
 namespace orrery::products {
 

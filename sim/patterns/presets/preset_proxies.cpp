@@ -1,4 +1,4 @@
-#include "patterns/preset_proxies.h"
+#include "patterns/presets/preset_proxies.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // What the presets of nginx and HAProxy share.
 #pragma once
 
-#include "patterns/preset_table.h"
-#include "services/calls/policies/host_values.h"
+#include "parts/calls/policies/host_values.h"
+#include "patterns/presets/preset_table.h"
 
 namespace orrery::products {
 

@@ -2,7 +2,7 @@
 // thread pool in scheduler.py, and the deadlines in streaming_pull_manager.py.
 #include <algorithm>
 
-#include "patterns/preset_table.h"
+#include "patterns/presets/preset_table.h"
 
 namespace orrery::products {
 

@@ -1,7 +1,7 @@
 // The products' presets, and what their formulas share. Comments name the source of each default and rule.
 #pragma once
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "patterns/presets.h"
 
 namespace orrery::products {

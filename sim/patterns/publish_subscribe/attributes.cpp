@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "text/words.h"
+#include "base/text/words.h"
 
 namespace orrery::pubsub {
 

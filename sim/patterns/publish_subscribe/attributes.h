@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/random.h"
-#include "core/value_text.h"
-#include "services/data/state_machine.h"
+#include "base/core/random.h"
+#include "base/core/value_text.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery::pubsub {
 

@@ -1,11 +1,11 @@
 #include "patterns/publish_subscribe/kinds.h"
 
+#include "parts/events/topic_links.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/followed_products.h"
 #include "patterns/publish_subscribe/kafka/consumer.h"
-#include "services/events/topic_links.h"
 
 namespace orrery {
 

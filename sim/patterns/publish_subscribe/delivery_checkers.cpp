@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "faults/fault.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "engine/faults/fault.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
 
 namespace orrery {
 

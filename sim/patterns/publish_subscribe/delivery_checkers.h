@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/packed_rows.h"
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "patterns/publish_subscribe/delivery_account.h"
+#include "base/core/packed_rows.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/pubsub/delivery_account.h"
 
 namespace orrery {
 

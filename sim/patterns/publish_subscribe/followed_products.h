@@ -1,7 +1,7 @@
 // The products that the kinds of this pattern model, and where the models differ.
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::pubsub {
 

@@ -1,7 +1,7 @@
 // The kinds of this pattern that are declared outside pattern.cpp.
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "services/protocol/digest.h"
+#include "parts/protocol/digest.h"
 
 namespace orrery::pubsub {
 

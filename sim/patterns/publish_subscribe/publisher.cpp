@@ -5,14 +5,14 @@
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/kafka/producer_writer.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/clients/workload.h"
-#include "services/data/journal.h"
-#include "services/protocol/timer_key.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/clients/workload.h"
+#include "parts/data/journal.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/timer_key.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/kafka/producer_writer.h"
 
 namespace orrery {
 

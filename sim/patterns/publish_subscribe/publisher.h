@@ -14,13 +14,13 @@
 #include <string>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/node.h"
+#include "base/core/flat_table.h"
+#include "base/core/node.h"
+#include "parts/clients/arrivals.h"
+#include "parts/clients/keys.h"
+#include "parts/events/topic_writer.h"
+#include "parts/pubsub/kafka/producer.h"
 #include "patterns/publish_subscribe/attributes.h"
-#include "patterns/publish_subscribe/kafka/producer.h"
-#include "services/clients/arrivals.h"
-#include "services/clients/keys.h"
-#include "services/events/topic_writer.h"
 
 namespace orrery {
 

@@ -3,10 +3,10 @@
 #include <optional>
 #include <utility>
 
-#include "kit/system_graph.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/delivery_account.h"
-#include "patterns/publish_subscribe/handout_events.h"
+#include "parts/kit/system_graph.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/delivery_account.h"
+#include "parts/pubsub/handout_events.h"
 
 namespace orrery::pubsub {
 

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "services/data/hashing.h"
+#include "base/core/check.h"
+#include "parts/data/hashing.h"
 
 namespace orrery::sharding {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <map>
 
-#include "patterns/sharding/keyspace.h"
+#include "parts/sharding/keyspace.h"
 
 namespace orrery::sharding {
 

@@ -9,7 +9,7 @@
 #include <span>
 #include <vector>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery::sharding {
 

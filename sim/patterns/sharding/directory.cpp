@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
+#include "parts/data/change_log.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/recovered_range.h"
-#include "patterns/sharding/sharding_events.h"
-#include "services/data/change_log.h"
 
 namespace orrery {
 

@@ -20,15 +20,15 @@
 #include <string_view>
 #include <vector>
 
-#include "core/node.h"
-#include "kit/system_graph.h"
+#include "base/core/node.h"
+#include "parts/data/feed.h"
+#include "parts/data/synced_disk.h"
+#include "parts/kit/system_graph.h"
+#include "parts/sharding/sharding_events.h"
+#include "parts/sharding/sharding_messages.h"
 #include "patterns/sharding/chunk_sizes.h"
 #include "patterns/sharding/placement.h"
 #include "patterns/sharding/shard_zones.h"
-#include "patterns/sharding/sharding_events.h"
-#include "patterns/sharding/sharding_messages.h"
-#include "services/data/feed.h"
-#include "services/data/synced_disk.h"
 
 namespace orrery {
 
@@ -159,7 +159,7 @@ class ShardDirectory final : public Node {
   TimerId pause_timer_;
   static constexpr Name kPauseOver{"pause_between_moves"}, kGrowthLog{"chunk-growth"};
 
-  // Tells the readers of the shards' change feed which shards were abandoned (services/events/feed_source.h).
+  // Tells the readers of the shards' change feed which shards were abandoned (parts/events/feed_source.h).
   static constexpr Name kAbandonedCell{"abandoned-shards"};
   static constexpr Bytes kAbandonedSize = 24;
   std::vector<StoredEvent> abandoned_;

@@ -4,7 +4,7 @@
 // every move of data narrows that difference.
 #include <algorithm>
 
-#include "patterns/sharding/balance_policy.h"
+#include "parts/sharding/balance_policy.h"
 #include "patterns/sharding/directory.h"
 
 namespace orrery {

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
+#include "parts/data/change_log.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/sharding/directory.h"
-#include "services/data/change_log.h"
 
 namespace orrery {
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "parts/data/journal.h"
 #include "patterns/sharding/directory.h"
-#include "services/data/journal.h"
 
 namespace orrery {
 

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/flat_table.h"
-#include "core/time.h"
+#include "base/core/flat_table.h"
+#include "base/core/time.h"
 
 namespace orrery::sharding {
 

@@ -5,11 +5,11 @@
 #include <memory>
 #include <utility>
 
-#include "patterns/sharding/keyspace.h"
-#include "services/data/change_log.h"
-#include "services/data/data.h"
-#include "services/data/migrator.h"
-#include "services/data/shard_map.h"
+#include "parts/data/change_log.h"
+#include "parts/data/data.h"
+#include "parts/data/migrator.h"
+#include "parts/data/shard_map.h"
+#include "parts/sharding/keyspace.h"
 
 namespace orrery::sharding {
 

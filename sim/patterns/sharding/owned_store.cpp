@@ -1,8 +1,8 @@
 #include "patterns/sharding/owned_store.h"
 
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
-#include "services/protocol/digest.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/digest.h"
 
 namespace orrery::sharding {
 

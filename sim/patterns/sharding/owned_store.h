@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "patterns/sharding/keyspace.h"
+#include "parts/sharding/keyspace.h"
 
 namespace orrery::sharding {
 

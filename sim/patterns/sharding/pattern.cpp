@@ -1,12 +1,17 @@
 // Sharding: the data of a store is divided among many, and moves between them while it is used.
-#include "kit/pattern.h"
+#include "parts/kit/pattern.h"
 
-#include "faults/command_offers.h"
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
-#include "patterns/leader_election/raft_leadership.h"
+#include "engine/faults/command_offers.h"
+#include "parts/data/machines.h"
+#include "parts/election/elected_node.h"
+#include "parts/events/feed_source.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/raft/raft_leadership.h"
+#include "parts/sharding/leaderless/quorum_events.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/directory.h"
-#include "patterns/sharding/leaderless/quorum_events.h"
 #include "patterns/sharding/redis/redis_messages.h"
 #include "patterns/sharding/replica_shard.h"
 #include "patterns/sharding/router.h"
@@ -14,12 +19,7 @@
 #include "patterns/sharding/shard_balancer.h"
 #include "patterns/sharding/shard_orders.h"
 #include "patterns/sharding/sharding_checkers.h"
-#include "patterns/sharding/sharding_events.h"
 #include "patterns/sharding/sharding_metrics.h"
-#include "services/data/machines.h"
-#include "services/election/elected_node.h"
-#include "services/events/feed_source.h"
-#include "services/protocol/health_probe.h"
 
 namespace orrery {
 namespace {

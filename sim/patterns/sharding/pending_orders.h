@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/node.h"
-#include "patterns/sharding/sharding_messages.h"
+#include "base/core/node.h"
+#include "parts/sharding/sharding_messages.h"
 
 namespace orrery::sharding {
 

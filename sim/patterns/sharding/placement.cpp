@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
+#include "parts/calls/policies/maglev_table.h"
+#include "parts/data/hashing.h"
+#include "parts/protocol/digest.h"
 #include "patterns/sharding/bucket_functions.h"
-#include "services/calls/policies/maglev_table.h"
-#include "services/data/hashing.h"
-#include "services/protocol/digest.h"
 
 namespace orrery::sharding {
 

@@ -2,8 +2,8 @@
 // known only from the map that the directory recovers.
 #pragma once
 
-#include "core/record.h"
-#include "services/data/shard_map.h"
+#include "base/core/record.h"
+#include "parts/data/shard_map.h"
 
 namespace orrery::sharding {
 

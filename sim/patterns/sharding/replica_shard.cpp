@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "patterns/leader_election/raft_events.h"
+#include "parts/data/machines.h"
+#include "parts/raft/raft_events.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/shard_fence.h"
-#include "patterns/sharding/sharding_events.h"
-#include "services/data/machines.h"
 
 namespace orrery {
 

@@ -16,12 +16,12 @@
 #include <string_view>
 #include <vector>
 
-#include "patterns/leader_election/raft.h"
+#include "parts/data/migrator.h"
+#include "parts/raft/raft.h"
+#include "parts/sharding/sharding_messages.h"
 #include "patterns/sharding/ordered_copy.h"
 #include "patterns/sharding/owned_store.h"
 #include "patterns/sharding/pending_orders.h"
-#include "patterns/sharding/sharding_messages.h"
-#include "services/data/migrator.h"
 
 namespace orrery {
 

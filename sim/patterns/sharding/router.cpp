@@ -5,15 +5,15 @@
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
+#include "parts/calls/call_events.h"
+#include "parts/data/journal.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
+#include "parts/server/worker_pool.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/directory.h"
 #include "patterns/sharding/shard_fence.h"
-#include "patterns/sharding/sharding_events.h"
-#include "services/calls/call_events.h"
-#include "services/data/journal.h"
-#include "services/server/worker_pool.h"
 
 namespace orrery {
 

@@ -18,13 +18,13 @@
 #include <string_view>
 #include <vector>
 
-#include "core/node.h"
-#include "core/slab.h"
-#include "kit/system_graph.h"
+#include "base/core/node.h"
+#include "base/core/slab.h"
+#include "parts/calls/caller_set.h"
+#include "parts/kit/system_graph.h"
+#include "parts/server/server.h"
 #include "patterns/sharding/redis/redis_messages.h"
 #include "patterns/sharding/redis/topology_refresh.h"
-#include "services/calls/caller_set.h"
-#include "services/server/server.h"
 
 namespace orrery {
 

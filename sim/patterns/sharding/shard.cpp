@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "parts/data/machines.h"
+#include "parts/protocol/reset_after.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/store_events.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/redis/redis_shard.h"
-#include "patterns/sharding/sharding_events.h"
-#include "services/data/machines.h"
-#include "services/protocol/reset_after.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
 
 namespace orrery {
 

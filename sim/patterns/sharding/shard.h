@@ -17,9 +17,9 @@
 #include <string_view>
 #include <vector>
 
+#include "parts/data/migrator.h"
 #include "patterns/sharding/ordered_copy.h"
 #include "patterns/sharding/shard_server.h"
-#include "services/data/migrator.h"
 
 namespace orrery {
 

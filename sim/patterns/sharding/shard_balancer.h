@@ -6,8 +6,8 @@
 
 #include <memory>
 
-#include "patterns/sharding/sharding_messages.h"
-#include "services/election/leader_task.h"
+#include "parts/election/leader_task.h"
+#include "parts/sharding/sharding_messages.h"
 
 namespace orrery {
 

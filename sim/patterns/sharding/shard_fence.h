@@ -11,9 +11,9 @@
 #include <memory>
 #include <vector>
 
-#include "services/data/data.h"
-#include "services/data/shard_map.h"
-#include "services/protocol/fence.h"
+#include "parts/data/data.h"
+#include "parts/data/shard_map.h"
+#include "parts/protocol/fence.h"
 
 namespace orrery::sharding {
 

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "faults/selector.h"
-#include "patterns/sharding/sharding_events.h"
+#include "engine/faults/selector.h"
+#include "parts/sharding/sharding_events.h"
 
 namespace orrery {
 

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "faults/fault.h"
-#include "faults/fault_effects.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/fault_effects.h"
 
 namespace orrery {
 

@@ -4,13 +4,13 @@
 #include <cmath>
 #include <utility>
 
-#include "kit/store_operations.h"
-#include "patterns/sharding/sharding_events.h"
-#include "services/calls/reasons.h"
-#include "services/data/journal.h"
-#include "services/data/machines.h"
-#include "services/protocol/bulk_rows.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/reasons.h"
+#include "parts/data/journal.h"
+#include "parts/data/machines.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/bulk_rows.h"
+#include "parts/protocol/service_events.h"
+#include "parts/sharding/sharding_events.h"
 
 namespace orrery {
 

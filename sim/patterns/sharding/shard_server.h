@@ -11,18 +11,18 @@
 #include <utility>
 #include <vector>
 
-#include "core/distribution.h"
-#include "core/node.h"
-#include "core/slab.h"
+#include "base/core/distribution.h"
+#include "base/core/node.h"
+#include "base/core/slab.h"
+#include "parts/data/change_log.h"
+#include "parts/data/data.h"
+#include "parts/data/synced_disk.h"
+#include "parts/server/server.h"
+#include "parts/server/worker_pool.h"
+#include "parts/sharding/sharding_messages.h"
 #include "patterns/sharding/hot_key.h"
 #include "patterns/sharding/pending_orders.h"
 #include "patterns/sharding/shard_fence.h"
-#include "patterns/sharding/sharding_messages.h"
-#include "services/data/change_log.h"
-#include "services/data/data.h"
-#include "services/data/synced_disk.h"
-#include "services/server/server.h"
-#include "services/server/worker_pool.h"
 
 namespace orrery {
 

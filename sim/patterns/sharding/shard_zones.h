@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "core/value_text.h"
-#include "patterns/sharding/balance_policy.h"
-#include "patterns/sharding/keyspace.h"
+#include "base/core/value_text.h"
+#include "parts/sharding/balance_policy.h"
+#include "parts/sharding/keyspace.h"
 #include "patterns/sharding/placement.h"
 
 namespace orrery::sharding {

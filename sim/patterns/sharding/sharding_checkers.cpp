@@ -5,16 +5,16 @@
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
-#include "kit/linearizability.h"
-#include "kit/nothing_lost.h"
-#include "kit/store_operations.h"
-#include "patterns/leader_election/raft_checkers.h"
+#include "parts/calls/call_events.h"
+#include "parts/data/machines.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/linearizability.h"
+#include "parts/kit/nothing_lost.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/service_events.h"
+#include "parts/raft/raft_checkers.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/recovered_range.h"
-#include "patterns/sharding/sharding_events.h"
-#include "services/calls/call_events.h"
-#include "services/data/machines.h"
-#include "services/protocol/service_events.h"
 
 namespace orrery::sharding {
 

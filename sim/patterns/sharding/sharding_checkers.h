@@ -10,12 +10,12 @@
 #include <utility>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/packed_rows.h"
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "kit/node_kind.h"
-#include "services/data/shard_map.h"
+#include "base/core/flat_table.h"
+#include "base/core/packed_rows.h"
+#include "parts/data/shard_map.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::sharding {
 

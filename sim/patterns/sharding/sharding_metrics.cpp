@@ -5,12 +5,12 @@
 #include <utility>
 #include <vector>
 
-#include "kit/measure_events.h"
-#include "kit/node_kind.h"
-#include "kit/window_state.h"
+#include "parts/data/shard_map.h"
+#include "parts/kit/measure_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/window_state.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/recovered_range.h"
-#include "patterns/sharding/sharding_events.h"
-#include "services/data/shard_map.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // What moving data costs, and how evenly it lies.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "parts/data/key_value.h"
+#include "parts/protocol/bulk_rows.h"
 #include "patterns/strangler_fig/systems.h"
-#include "services/data/key_value.h"
-#include "services/protocol/bulk_rows.h"
 
 namespace orrery::strangler {
 

@@ -9,11 +9,11 @@
 #include <limits>
 #include <optional>
 
-#include "kit/system_graph.h"
+#include "parts/calls/caller_set.h"
+#include "parts/database/lag_query.h"
+#include "parts/kit/system_graph.h"
 #include "patterns/strangler_fig/lag_throttle.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "services/calls/caller_set.h"
-#include "services/database/lag_query.h"
 
 namespace orrery::strangler {
 

@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
+#include "parts/data/commit_history.h"
 #include "patterns/strangler_fig/route.h"
 #include "patterns/strangler_fig/systems.h"
-#include "services/data/commit_history.h"
 
 namespace orrery::strangler {
 

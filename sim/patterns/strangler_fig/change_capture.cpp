@@ -2,17 +2,17 @@
 
 #include <algorithm>
 
-#include "kit/node_kind.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/data/journal.h"
+#include "parts/data/key_value.h"
+#include "parts/data/log_capture.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/fence.h"
+#include "parts/protocol/timer_key.h"
+#include "parts/server/server.h"
 #include "patterns/strangler_fig/strangler_events.h"
 #include "patterns/strangler_fig/systems.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/data/journal.h"
-#include "services/data/key_value.h"
-#include "services/data/log_capture.h"
-#include "services/protocol/fence.h"
-#include "services/protocol/timer_key.h"
-#include "services/server/server.h"
 
 namespace orrery::strangler {
 

@@ -36,15 +36,15 @@
 #include <utility>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/node.h"
-#include "core/parameters.h"
+#include "base/core/flat_table.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/calls/caller_set.h"
+#include "parts/data/store_copy.h"
+#include "parts/events/event_reader.h"
 #include "patterns/strangler_fig/batch_copier.h"
 #include "patterns/strangler_fig/feed_end_probe.h"
 #include "patterns/strangler_fig/strangler_messages.h"
-#include "services/calls/caller_set.h"
-#include "services/data/store_copy.h"
-#include "services/events/event_reader.h"
 
 namespace orrery::strangler {
 

@@ -6,17 +6,17 @@
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/calls/reasons.h"
+#include "parts/data/journal.h"
+#include "parts/kit/client_records.h"
+#include "parts/protocol/fence.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/stretched.h"
+#include "parts/protocol/timer_key.h"
 #include "patterns/strangler_fig/strangler_events.h"
 #include "patterns/strangler_fig/systems.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/calls/reasons.h"
-#include "services/data/journal.h"
-#include "services/protocol/fence.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/stretched.h"
-#include "services/protocol/timer_key.h"
 
 namespace orrery::strangler {
 

@@ -21,13 +21,13 @@
 #include <optional>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/node.h"
-#include "core/parameters.h"
-#include "core/slab.h"
+#include "base/core/flat_table.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "base/core/slab.h"
+#include "parts/calls/caller_set.h"
+#include "parts/server/server.h"
 #include "patterns/strangler_fig/strangler_messages.h"
-#include "services/calls/caller_set.h"
-#include "services/server/server.h"
 
 namespace orrery::strangler {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "kit/node_kind.h"
-#include "patterns/sharding/sharding_messages.h"
+#include "parts/kit/node_kind.h"
+#include "parts/sharding/sharding_messages.h"
 
 namespace orrery::strangler {
 

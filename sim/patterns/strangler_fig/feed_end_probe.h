@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
-#include "kit/system_graph.h"
+#include "parts/data/feed.h"
+#include "parts/data/shard_map.h"
+#include "parts/kit/system_graph.h"
 #include "patterns/strangler_fig/strangler_messages.h"
-#include "services/data/feed.h"
-#include "services/data/shard_map.h"
 
 namespace orrery::strangler {
 

@@ -15,9 +15,9 @@
 #include <optional>
 #include <vector>
 
-#include "core/time.h"
-#include "kit/histogram.h"
-#include "kit/metric_guards.h"
+#include "base/core/time.h"
+#include "parts/kit/histogram.h"
+#include "parts/kit/metric_guards.h"
 #include "patterns/strangler_fig/comparator.h"
 #include "patterns/strangler_fig/route.h"
 

@@ -7,7 +7,7 @@
 
 #include <deque>
 
-#include "core/message.h"
+#include "base/core/message.h"
 
 namespace orrery::strangler {
 

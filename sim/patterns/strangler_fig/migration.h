@@ -22,8 +22,8 @@
 #include <string>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
 #include "patterns/strangler_fig/strangler_messages.h"
 
 namespace orrery::strangler {

@@ -1,10 +1,13 @@
 // Strangler fig: a system is replaced part by part, while people use it.
 #include <algorithm>
 
-#include "faults/command_offers.h"
-#include "kit/linearizability.h"
-#include "kit/pattern.h"
-#include "patterns/sharding/sharding_messages.h"
+#include "base/text/words.h"
+#include "engine/faults/command_offers.h"
+#include "parts/data/log_capture.h"
+#include "parts/kit/linearizability.h"
+#include "parts/kit/pattern.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/sharding/sharding_messages.h"
 #include "patterns/strangler_fig/change_capture.h"
 #include "patterns/strangler_fig/facade.h"
 #include "patterns/strangler_fig/migration.h"
@@ -15,9 +18,6 @@
 #include "patterns/strangler_fig/strangler_events.h"
 #include "patterns/strangler_fig/strangler_metrics.h"
 #include "patterns/strangler_fig/systems.h"
-#include "services/data/log_capture.h"
-#include "services/protocol/health_probe.h"
-#include "text/words.h"
 
 namespace orrery {
 

@@ -1,11 +1,11 @@
 #include "patterns/strangler_fig/reconciler.h"
 
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/data/journal.h"
+#include "parts/data/key_value.h"
+#include "parts/protocol/timer_key.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/data/journal.h"
-#include "services/data/key_value.h"
-#include "services/protocol/timer_key.h"
 
 namespace orrery::strangler {
 

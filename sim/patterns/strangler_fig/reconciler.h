@@ -16,10 +16,10 @@
 #include <string>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/node.h"
-#include "core/parameters.h"
-#include "services/calls/caller_set.h"
+#include "base/core/flat_table.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/calls/caller_set.h"
 
 namespace orrery::strangler {
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 #include "patterns/strangler_fig/guards.h"
 #include "patterns/strangler_fig/route.h"
 #include "patterns/strangler_fig/strangler_events.h"

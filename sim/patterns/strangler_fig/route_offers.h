@@ -1,7 +1,7 @@
-// What the window needs to offer the admin commands of a migration (faults/command_offers.h).
+// What the window needs to offer the admin commands of a migration (engine/faults/command_offers.h).
 #pragma once
 
-#include "faults/command_offers.h"
+#include "engine/faults/command_offers.h"
 
 namespace orrery::strangler {
 

@@ -5,13 +5,13 @@
 
 #include <fmt/format.h>
 
-#include "faults/fault.h"
+#include "engine/faults/fault.h"
+#include "parts/data/commit_history.h"
+#include "parts/protocol/bulk_rows.h"
+#include "parts/protocol/service_call.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/store_events.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "services/data/commit_history.h"
-#include "services/protocol/bulk_rows.h"
-#include "services/protocol/service_call.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
 
 namespace orrery::strangler {
 

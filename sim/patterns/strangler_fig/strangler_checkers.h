@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
 #include "patterns/strangler_fig/both_sides.h"
 
 namespace orrery::strangler {

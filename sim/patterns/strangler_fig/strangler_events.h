@@ -2,8 +2,8 @@
 // the route, if nothing else is said; of an event about a request a is the client's operation and c that client.
 #pragma once
 
-#include "core/observed.h"
-#include "services/protocol/bulk_rows.h"
+#include "base/core/observed.h"
+#include "parts/protocol/bulk_rows.h"
 
 namespace orrery::strangler {
 

@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "core/message.h"
+#include "base/core/message.h"
 #include "patterns/strangler_fig/guards.h"
 
 namespace orrery::strangler {

@@ -1,8 +1,8 @@
 #include "patterns/strangler_fig/strangler_metrics.h"
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
+#include "parts/metrics/request_events.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "services/metrics/request_events.h"
 
 namespace orrery::strangler {
 

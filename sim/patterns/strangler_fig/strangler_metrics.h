@@ -1,7 +1,7 @@
 // What is measured of a migration, from the events of facades, reconcilers and controllers.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery::strangler {
 

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "kit/call_cycles.h"
-#include "kit/node_kind.h"
-#include "services/data/log_capture.h"
-#include "services/data/machines.h"
-#include "services/server/call_plan.h"
+#include "parts/data/log_capture.h"
+#include "parts/data/machines.h"
+#include "parts/kit/call_cycles.h"
+#include "parts/kit/node_kind.h"
+#include "parts/server/call_plan.h"
 
 namespace orrery::strangler {
 

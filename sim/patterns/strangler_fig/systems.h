@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::strangler {
 

@@ -1,16 +1,16 @@
-#include "findings/attribution.h"
+#include "run/findings/attribution.h"
 
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
-#include "core/check.h"
-#include "findings/bursts.h"
-#include "findings/pressure.h"
-#include "findings/rejections.h"
-#include "findings/thresholds.h"
-#include "kit/node_kind.h"
-#include "services/calls/spans.h"
+#include "base/core/check.h"
+#include "parts/calls/spans.h"
+#include "parts/kit/node_kind.h"
+#include "run/findings/bursts.h"
+#include "run/findings/pressure.h"
+#include "run/findings/rejections.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

@@ -5,9 +5,9 @@
 #include <span>
 #include <vector>
 
-#include "findings/encounters.h"
-#include "findings/requests.h"
-#include "findings/strikes.h"
+#include "run/findings/encounters.h"
+#include "run/findings/requests.h"
+#include "run/findings/strikes.h"
 
 namespace orrery::findings {
 

@@ -1,4 +1,4 @@
-#include "findings/availability.h"
+#include "run/findings/availability.h"
 
 #include <utility>
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <vector>
 
-#include "services/metrics/leader_watch.h"
+#include "parts/metrics/leader_watch.h"
 
 namespace orrery::findings {
 

@@ -1,8 +1,8 @@
 // The incidents of groups that lack a leader or a quorum, have two leaders, or cannot work when the run ends.
 #include <algorithm>
 
-#include "findings/incident.h"
-#include "findings/thresholds.h"
+#include "run/findings/incident.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

@@ -1,10 +1,10 @@
-#include "findings/backlogs.h"
+#include "run/findings/backlogs.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
-#include "kit/node_kind.h"
+#include "base/core/check.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::findings {
 

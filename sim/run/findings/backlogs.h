@@ -4,9 +4,9 @@
 #include <map>
 #include <vector>
 
-#include "core/load_sample.h"
-#include "findings/polls.h"
-#include "kit/system_graph.h"
+#include "base/core/load_sample.h"
+#include "parts/kit/system_graph.h"
+#include "run/findings/polls.h"
 
 namespace orrery::findings {
 

@@ -1,10 +1,10 @@
-#include "findings/baseline.h"
+#include "run/findings/baseline.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "findings/bursts.h"
-#include "findings/thresholds.h"
+#include "base/core/check.h"
+#include "run/findings/bursts.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "findings/attribution.h"
+#include "run/findings/attribution.h"
 
 namespace orrery::findings {
 

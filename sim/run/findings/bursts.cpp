@@ -1,10 +1,10 @@
-#include "findings/bursts.h"
+#include "run/findings/bursts.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "core/check.h"
-#include "findings/thresholds.h"
+#include "base/core/check.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

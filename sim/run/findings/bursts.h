@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
-#include "findings/finding.h"
-#include "findings/requests.h"
+#include "run/findings/finding.h"
+#include "run/findings/requests.h"
 
 namespace orrery::findings {
 

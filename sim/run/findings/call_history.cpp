@@ -1,10 +1,10 @@
-#include "findings/call_history.h"
+#include "run/findings/call_history.h"
 
 #include <algorithm>
 
-#include "faults/rollout_control.h"
-#include "services/calls/call_events.h"
-#include "services/protocol/service_events.h"
+#include "engine/faults/rollout_control.h"
+#include "parts/calls/call_events.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery::findings {
 

@@ -6,11 +6,11 @@
 #include <span>
 #include <vector>
 
-#include "core/span.h"
-#include "findings/changes.h"
-#include "findings/evidence.h"
-#include "findings/instances.h"
-#include "findings/strikes.h"
+#include "base/core/span.h"
+#include "run/findings/changes.h"
+#include "run/findings/evidence.h"
+#include "run/findings/instances.h"
+#include "run/findings/strikes.h"
 
 namespace orrery::findings {
 

@@ -1,9 +1,9 @@
-#include "findings/callbacks.h"
+#include "run/findings/callbacks.h"
 
 #include <algorithm>
 #include <set>
 
-#include "kit/call_cycles.h"
+#include "parts/kit/call_cycles.h"
 
 namespace orrery::findings {
 

@@ -4,8 +4,8 @@
 
 #include <vector>
 
-#include "core/span.h"
-#include "kit/system_graph.h"
+#include "base/core/span.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::findings {
 

@@ -5,8 +5,8 @@
 #include <deque>
 #include <utility>
 
-#include "core/time.h"
-#include "findings/thresholds.h"
+#include "base/core/time.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

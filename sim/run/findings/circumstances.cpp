@@ -5,13 +5,13 @@
 // restart).
 #include <algorithm>
 
-#include "findings/incident.h"
-#include "findings/thresholds.h"
-#include "services/clients/client_events.h"
-#include "services/database/database_events.h"
-#include "services/protocol/bulk_rows.h"
-#include "services/protocol/service_events.h"
-#include "services/server/shared_cache.h"
+#include "parts/clients/client_events.h"
+#include "parts/database/database_events.h"
+#include "parts/protocol/bulk_rows.h"
+#include "parts/protocol/service_events.h"
+#include "parts/server/shared_cache.h"
+#include "run/findings/incident.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

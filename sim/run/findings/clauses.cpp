@@ -1,14 +1,14 @@
-#include "findings/clauses.h"
+#include "run/findings/clauses.h"
 
 #include <algorithm>
 
 #include <fmt/ranges.h>
 
-#include "findings/text.h"
-#include "findings/thresholds.h"
-#include "kit/captions.h"
-#include "kit/phrase_text.h"
+#include "parts/kit/captions.h"
+#include "parts/kit/phrase_text.h"
 #include "patterns/presets.h"
+#include "run/findings/text.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

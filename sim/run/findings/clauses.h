@@ -1,8 +1,8 @@
 // The last stage. It puts an incident's faults and clues into words, for which it needs the scenario.
 #pragma once
 
-#include "core/sink.h"
-#include "findings/incident.h"
+#include "base/core/sink.h"
+#include "run/findings/incident.h"
 #include "scenario/scenario.h"
 
 namespace orrery::findings {

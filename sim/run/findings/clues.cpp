@@ -1,19 +1,19 @@
-#include "findings/clues.h"
+#include "run/findings/clues.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "core/life_cycle.h"
-#include "findings/deployment_clues.h"
-#include "findings/thresholds.h"
+#include "base/core/check.h"
+#include "base/core/life_cycle.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/data/log_capture.h"
+#include "parts/database/database_events.h"
+#include "parts/protocol/service_events.h"
+#include "parts/server/shared_cache.h"
 #include "patterns/registry.h"
-#include "services/calls/call_events.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/data/log_capture.h"
-#include "services/database/database_events.h"
-#include "services/protocol/service_events.h"
-#include "services/server/shared_cache.h"
+#include "run/findings/deployment_clues.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

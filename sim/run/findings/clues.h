@@ -1,13 +1,13 @@
-// The clues (kit/pattern.h) of all patterns and services, and where and when a run has shown them.
+// The clues (parts/kit/pattern.h) of all patterns and services, and where and when a run has shown them.
 #pragma once
 
 #include <span>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/span.h"
-#include "kit/pattern.h"
-#include "kit/system_graph.h"
+#include "base/core/flat_table.h"
+#include "base/core/span.h"
+#include "parts/kit/pattern.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::findings {
 
@@ -38,7 +38,7 @@ struct Sighting {
   std::int64_t count = 1;
   bool has_several_nodes = false, has_several_peers = false;
   RecordId handler = {};  // that recorded the event
-  // The timeout that caused the event (services/calls/expiry.h), and a node of the group that has this setting.
+  // The timeout that caused the event (parts/calls/expiry.h), and a node of the group that has this setting.
   struct Expired {
     NameId setting = kNoName;
     NodeId owner = kNoNode;

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <set>
 
-#include "findings/incident.h"
-#include "findings/thresholds.h"
+#include "run/findings/incident.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

@@ -1,6 +1,6 @@
-#include "findings/deployment_clues.h"
+#include "run/findings/deployment_clues.h"
 
-#include "services/deployment/deployment_events.h"
+#include "parts/deployment/deployment_events.h"
 
 namespace orrery::findings {
 

@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-#include "kit/pattern.h"
+#include "parts/kit/pattern.h"
 
 namespace orrery::findings {
 

@@ -1,14 +1,14 @@
-#include "findings/diagnosis.h"
+#include "run/findings/diagnosis.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "findings/bursts.h"
-#include "findings/deployment_clues.h"
-#include "findings/thresholds.h"
-#include "services/calls/call_events.h"
-#include "services/deployment/deployment_events.h"
-#include "services/protocol/service_events.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/protocol/service_events.h"
+#include "run/findings/bursts.h"
+#include "run/findings/deployment_clues.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

@@ -1,8 +1,8 @@
-// Finds the mechanisms of supervised groups (findings/deployment_clues.h) behind an incident. Each harmed request is
-// matched with the state of the instance that it called, or of the group in whose queue it waited.
+// Finds the mechanisms of supervised groups (run/findings/deployment_clues.h) behind an incident. Each harmed request
+// is matched with the state of the instance that it called, or of the group in whose queue it waited.
 #pragma once
 
-#include "findings/incident.h"
+#include "run/findings/incident.h"
 
 namespace orrery::findings {
 

@@ -1,11 +1,11 @@
-#include "findings/encounters.h"
+#include "run/findings/encounters.h"
 
 #include <algorithm>
 
-#include "findings/pressure.h"
-#include "findings/thresholds.h"
-#include "services/calls/connect_timer.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/connect_timer.h"
+#include "parts/protocol/service_events.h"
+#include "run/findings/pressure.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

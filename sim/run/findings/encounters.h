@@ -1,8 +1,8 @@
 // Matches the evidence of one request with the faults. It knows nothing of other requests.
 #pragma once
 
-#include "findings/evidence.h"
-#include "findings/strikes.h"
+#include "run/findings/evidence.h"
+#include "run/findings/strikes.h"
 
 namespace orrery::findings {
 

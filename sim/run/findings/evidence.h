@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <memory>
 
-#include "findings/clues.h"
-#include "findings/thresholds.h"
+#include "run/findings/clues.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

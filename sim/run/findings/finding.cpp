@@ -1,4 +1,4 @@
-#include "findings/finding.h"
+#include "run/findings/finding.h"
 
 #include <algorithm>
 #include <tuple>

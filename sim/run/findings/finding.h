@@ -1,4 +1,4 @@
-// What happened in a run, as results store it. Every front end words its result from this list (findings/text.h).
+// What happened in a run, as results store it. Every front end words its result from this list (run/findings/text.h).
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,10 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "core/harm.h"
-#include "core/ids.h"
-#include "core/time.h"
-#include "kit/promises.h"
+#include "base/core/harm.h"
+#include "base/core/ids.h"
+#include "base/core/time.h"
+#include "parts/kit/promises.h"
 
 namespace orrery {
 

@@ -4,9 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "findings/text.h"
+#include "parts/metrics/data_report.h"
 #include "patterns/registry.h"
-#include "services/metrics/data_report.h"
+#include "run/findings/text.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "findings/incident.h"
+#include "run/findings/incident.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::findings {
 

@@ -6,12 +6,12 @@
 #include <span>
 #include <vector>
 
-#include "findings/attribution.h"
-#include "findings/availability.h"
-#include "findings/backlogs.h"
-#include "findings/finding.h"
-#include "findings/instances.h"
-#include "services/metrics/data_report.h"
+#include "parts/metrics/data_report.h"
+#include "run/findings/attribution.h"
+#include "run/findings/availability.h"
+#include "run/findings/backlogs.h"
+#include "run/findings/finding.h"
+#include "run/findings/instances.h"
 
 namespace orrery::findings {
 
@@ -21,7 +21,7 @@ struct Incident {
   std::vector<const Strike*> strikes = {};   // that it is attributed to, in order
   std::vector<Sighting> reasons = {};        // what its requests met, the most frequent first
   std::vector<Sighting> circumstances = {};  // the most telling first
-  std::vector<Sighting> diagnoses = {};      // see findings/diagnosis.h
+  std::vector<Sighting> diagnoses = {};      // see run/findings/diagnosis.h
   std::optional<Instant> written = {};       // of damage without a date: when the first of its writes was made
   std::int64_t failed = 0;                   // of overdue requests
   bool is_stall = false;                     // see kStallFactor

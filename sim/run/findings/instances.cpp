@@ -1,13 +1,13 @@
-#include "findings/instances.h"
+#include "run/findings/instances.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
-#include "core/life_cycle.h"
-#include "findings/deployment_clues.h"
-#include "services/deployment/deployment_events.h"
-#include "services/deployment/resource_settings.h"
+#include "base/core/check.h"
+#include "base/core/life_cycle.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/deployment/resource_settings.h"
+#include "run/findings/deployment_clues.h"
 
 namespace orrery::findings {
 

@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
-#include "core/record.h"
-#include "findings/evidence.h"
+#include "base/core/record.h"
+#include "run/findings/evidence.h"
 
 namespace orrery::findings {
 

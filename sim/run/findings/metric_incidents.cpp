@@ -3,11 +3,11 @@
 #include <cmath>
 #include <utility>
 
-#include "core/check.h"
-#include "findings/baseline.h"
-#include "findings/incident.h"
-#include "findings/text.h"
-#include "findings/thresholds.h"
+#include "base/core/check.h"
+#include "run/findings/baseline.h"
+#include "run/findings/incident.h"
+#include "run/findings/text.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

@@ -1,6 +1,6 @@
-#include "findings/paths.h"
+#include "run/findings/paths.h"
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::findings {
 

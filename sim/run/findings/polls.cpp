@@ -1,8 +1,8 @@
-#include "findings/polls.h"
+#include "run/findings/polls.h"
 
 #include <algorithm>
 
-#include "findings/thresholds.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "faults/fault.h"
+#include "engine/faults/fault.h"
 
 namespace orrery::findings {
 

@@ -1,9 +1,9 @@
-#include "findings/pressure.h"
+#include "run/findings/pressure.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "findings/thresholds.h"
+#include "base/core/check.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

@@ -4,7 +4,7 @@
 
 #include <span>
 
-#include "findings/strikes.h"
+#include "run/findings/strikes.h"
 
 namespace orrery::findings {
 

@@ -1,6 +1,6 @@
-#include "findings/queued_checks.h"
+#include "run/findings/queued_checks.h"
 
-#include "services/server/probe_handlers.h"
+#include "parts/server/probe_handlers.h"
 
 namespace orrery::findings {
 

@@ -4,9 +4,9 @@
 #include <span>
 #include <vector>
 
-#include "core/load_sample.h"
-#include "core/record.h"
-#include "findings/paths.h"
+#include "base/core/load_sample.h"
+#include "base/core/record.h"
+#include "run/findings/paths.h"
 
 namespace orrery::findings {
 

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <tuple>
 
-#include "findings/incident.h"
-#include "findings/thresholds.h"
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
+#include "run/findings/incident.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

@@ -1,12 +1,12 @@
-#include "findings/rejections.h"
+#include "run/findings/rejections.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 #include <vector>
 
-#include "core/check.h"
-#include "findings/pressure.h"
+#include "base/core/check.h"
+#include "run/findings/pressure.h"
 
 namespace orrery::findings {
 

@@ -3,8 +3,8 @@
 
 #include <span>
 
-#include "findings/encounters.h"
-#include "findings/requests.h"
+#include "run/findings/encounters.h"
+#include "run/findings/requests.h"
 
 namespace orrery::findings {
 

@@ -3,14 +3,14 @@
 #include <set>
 #include <tuple>
 
-#include "core/check.h"
-#include "findings/baseline.h"
-#include "findings/bursts.h"
-#include "findings/deployment_clues.h"
-#include "findings/diagnosis.h"
-#include "findings/thresholds.h"
-#include "kit/store_operations.h"
-#include "services/calls/spans.h"
+#include "base/core/check.h"
+#include "parts/calls/spans.h"
+#include "parts/kit/store_operations.h"
+#include "run/findings/baseline.h"
+#include "run/findings/bursts.h"
+#include "run/findings/deployment_clues.h"
+#include "run/findings/diagnosis.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

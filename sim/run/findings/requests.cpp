@@ -1,12 +1,12 @@
-#include "findings/requests.h"
+#include "run/findings/requests.h"
 
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
-#include "core/check.h"
-#include "findings/thresholds.h"
-#include "services/metrics/open_requests.h"
+#include "base/core/check.h"
+#include "parts/metrics/open_requests.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

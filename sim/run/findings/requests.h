@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "findings/span_evidence.h"
+#include "run/findings/span_evidence.h"
 
 namespace orrery::findings {
 

@@ -1,16 +1,16 @@
-#include "findings/signals.h"
+#include "run/findings/signals.h"
 
 #include <algorithm>
 #include <set>
 
-#include "faults/rollout_control.h"
-#include "findings/thresholds.h"
+#include "engine/faults/rollout_control.h"
+#include "parts/calls/caller_resets.h"
+#include "parts/calls/expiry.h"
+#include "parts/clients/client_events.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/protocol/service_events.h"
 #include "patterns/registry.h"
-#include "services/calls/caller_resets.h"
-#include "services/calls/expiry.h"
-#include "services/clients/client_events.h"
-#include "services/protocol/health_probe.h"
-#include "services/protocol/service_events.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

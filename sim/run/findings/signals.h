@@ -4,15 +4,15 @@
 #include <deque>
 #include <vector>
 
-#include "core/sink.h"
-#include "findings/availability.h"
-#include "findings/backlogs.h"
-#include "findings/call_history.h"
-#include "findings/callbacks.h"
-#include "findings/instances.h"
-#include "findings/queued_checks.h"
-#include "findings/requests.h"
-#include "findings/strikes.h"
+#include "base/core/sink.h"
+#include "run/findings/availability.h"
+#include "run/findings/backlogs.h"
+#include "run/findings/call_history.h"
+#include "run/findings/callbacks.h"
+#include "run/findings/instances.h"
+#include "run/findings/queued_checks.h"
+#include "run/findings/requests.h"
+#include "run/findings/strikes.h"
 
 namespace orrery::findings {
 

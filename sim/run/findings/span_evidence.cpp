@@ -1,13 +1,13 @@
-#include "findings/span_evidence.h"
+#include "run/findings/span_evidence.h"
 
 #include <algorithm>
 #include <tuple>
 #include <vector>
 
-#include "core/check.h"
-#include "services/calls/call_events.h"
-#include "services/calls/spans.h"
-#include "services/protocol/service_events.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/spans.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery::findings {
 

@@ -4,9 +4,9 @@
 
 #include <optional>
 
-#include "core/critical_path.h"
-#include "findings/call_history.h"
-#include "findings/evidence.h"
+#include "base/core/critical_path.h"
+#include "run/findings/call_history.h"
+#include "run/findings/evidence.h"
 
 namespace orrery::findings {
 

@@ -1,8 +1,8 @@
-#include "findings/strikes.h"
+#include "run/findings/strikes.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::findings {
 

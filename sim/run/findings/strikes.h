@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "faults/fault.h"
-#include "findings/paths.h"
-#include "kit/measure.h"
+#include "engine/faults/fault.h"
+#include "parts/kit/measure.h"
+#include "run/findings/paths.h"
 
 namespace orrery::findings {
 

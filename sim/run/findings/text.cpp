@@ -1,16 +1,16 @@
-#include "findings/text.h"
+#include "run/findings/text.h"
 
 #include <algorithm>
 
 #include <fmt/ranges.h>
 
-#include "findings/clues.h"
-#include "findings/deployment_clues.h"
-#include "findings/thresholds.h"
-#include "kit/captions.h"
-#include "kit/phrase_text.h"
+#include "base/text/words.h"
+#include "parts/kit/captions.h"
+#include "parts/kit/phrase_text.h"
 #include "patterns/registry.h"
-#include "text/words.h"
+#include "run/findings/clues.h"
+#include "run/findings/deployment_clues.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "findings/finding.h"
+#include "run/findings/finding.h"
 
 namespace orrery {
 

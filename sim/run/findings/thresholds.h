@@ -65,7 +65,7 @@ inline constexpr std::size_t kCasesKept = 20'000, kSightingsKept = 2'000;
 // A node remembers so many periods with a long queue, and a run so many changes of its faults.
 inline constexpr std::size_t kChangesKept = 2'000;
 // Metrics are polled, and a profile has a step, about this often in a run. Each poll costs time.
-// An early fault adds polls (findings/polls.h).
+// An early fault adds polls (run/findings/polls.h).
 inline constexpr std::int64_t kPolls = 100, kProfileSteps = 120;
 
 }  // namespace orrery::findings

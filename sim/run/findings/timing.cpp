@@ -1,9 +1,9 @@
 // Attributes the incidents that have no requests as evidence.
 #include <algorithm>
 
-#include "findings/baseline.h"
-#include "findings/incident.h"
-#include "findings/thresholds.h"
+#include "run/findings/baseline.h"
+#include "run/findings/incident.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::findings {
 

@@ -1,4 +1,4 @@
-#include "ledger/audit.h"
+#include "run/ledger/audit.h"
 
 #include <algorithm>
 #include <functional>

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "engine/world.h"
-#include "ledger/book.h"
+#include "run/ledger/book.h"
 
 namespace orrery::ledger {
 

@@ -1,12 +1,12 @@
-#include "ledger/background.h"
+#include "run/ledger/background.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "kit/store_operations.h"
-#include "kit/story_clock.h"
-#include "services/protocol/bulk_rows.h"
+#include "parts/kit/store_operations.h"
+#include "parts/kit/story_clock.h"
+#include "parts/protocol/bulk_rows.h"
 
 namespace orrery::ledger {
 

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "ledger/tracer.h"
+#include "run/ledger/tracer.h"
 
 namespace orrery::ledger {
 

@@ -1,8 +1,8 @@
-#include "ledger/book.h"
+#include "run/ledger/book.h"
 
 #include <fmt/format.h>
 
-#include "kit/story_clock.h"
+#include "parts/kit/story_clock.h"
 
 namespace orrery::ledger {
 

@@ -7,11 +7,11 @@
 #include <optional>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/slab.h"
-#include "ledger/losses.h"
-#include "ledger/progress.h"
-#include "services/data/journal.h"
+#include "base/core/flat_table.h"
+#include "base/core/slab.h"
+#include "parts/data/journal.h"
+#include "run/ledger/losses.h"
+#include "run/ledger/progress.h"
 
 namespace orrery::ledger {
 

@@ -1,4 +1,4 @@
-#include "ledger/closing.h"
+#include "run/ledger/closing.h"
 
 #include <algorithm>
 

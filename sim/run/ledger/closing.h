@@ -1,8 +1,8 @@
 // Gives each obligation that is open at the end of the run its outcome.
 #pragma once
 
-#include "ledger/sagas.h"
-#include "ledger/tracer.h"
+#include "run/ledger/sagas.h"
+#include "run/ledger/tracer.h"
 
 namespace orrery::ledger {
 

@@ -1,4 +1,4 @@
-#include "ledger/copies.h"
+#include "run/ledger/copies.h"
 
 #include <algorithm>
 #include <tuple>

@@ -13,7 +13,7 @@
 
 #include <boost/container/small_vector.hpp>
 
-#include "ledger/flows.h"
+#include "run/ledger/flows.h"
 
 namespace orrery::ledger {
 

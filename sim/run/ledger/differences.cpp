@@ -1,11 +1,11 @@
-#include "ledger/differences.h"
+#include "run/ledger/differences.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "kit/story_clock.h"
-#include "services/data/machines.h"
+#include "parts/data/machines.h"
+#include "parts/kit/story_clock.h"
 
 namespace orrery::ledger {
 

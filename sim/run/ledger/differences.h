@@ -1,9 +1,9 @@
 // Compares each copy with its source, key by key, and says why they differ.
 #pragma once
 
-#include "ledger/audit.h"
-#include "ledger/copies.h"
-#include "ledger/mirrors.h"
+#include "run/ledger/audit.h"
+#include "run/ledger/copies.h"
+#include "run/ledger/mirrors.h"
 
 namespace orrery::ledger {
 

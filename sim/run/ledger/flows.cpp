@@ -1,4 +1,4 @@
-#include "ledger/flows.h"
+#include "run/ledger/flows.h"
 
 #include <algorithm>
 

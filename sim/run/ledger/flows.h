@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/ring.h"
-#include "ledger/book.h"
+#include "base/core/ring.h"
+#include "run/ledger/book.h"
 
 namespace orrery::ledger {
 

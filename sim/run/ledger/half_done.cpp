@@ -1,11 +1,11 @@
-#include "ledger/half_done.h"
+#include "run/ledger/half_done.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "kit/story_clock.h"
+#include "parts/kit/story_clock.h"
 
 namespace orrery::ledger {
 

@@ -10,8 +10,8 @@
 
 #include <boost/container/small_vector.hpp>
 
-#include "ledger/audit.h"
-#include "ledger/recent.h"
+#include "run/ledger/audit.h"
+#include "run/ledger/recent.h"
 
 namespace orrery::ledger {
 

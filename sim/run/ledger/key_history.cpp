@@ -1,4 +1,4 @@
-#include "ledger/key_history.h"
+#include "run/ledger/key_history.h"
 
 #include <map>
 #include <utility>

@@ -11,7 +11,7 @@
 
 #include <boost/container/small_vector.hpp>
 
-#include "services/protocol/operation.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery::ledger {
 

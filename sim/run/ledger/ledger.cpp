@@ -1,15 +1,15 @@
-#include "ledger/ledger.h"
+#include "run/ledger/ledger.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "kit/setting_condition.h"
-#include "kit/store_operations.h"
-#include "kit/story_clock.h"
-#include "ledger/audit.h"
-#include "ledger/closing.h"
-#include "services/data/log_capture.h"
+#include "parts/data/log_capture.h"
+#include "parts/kit/setting_condition.h"
+#include "parts/kit/store_operations.h"
+#include "parts/kit/story_clock.h"
+#include "run/ledger/audit.h"
+#include "run/ledger/closing.h"
 
 namespace orrery::ledger {
 

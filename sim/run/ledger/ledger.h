@@ -4,14 +4,14 @@
 #pragma once
 
 #include "engine/world.h"
-#include "ledger/background.h"
-#include "ledger/book.h"
-#include "ledger/half_done.h"
-#include "ledger/loops.h"
-#include "ledger/refusals.h"
-#include "ledger/sagas.h"
-#include "ledger/tracer.h"
-#include "services/metrics/duplicate_effects.h"
+#include "parts/metrics/duplicate_effects.h"
+#include "run/ledger/background.h"
+#include "run/ledger/book.h"
+#include "run/ledger/half_done.h"
+#include "run/ledger/loops.h"
+#include "run/ledger/refusals.h"
+#include "run/ledger/sagas.h"
+#include "run/ledger/tracer.h"
 
 namespace orrery::ledger {
 

@@ -1,4 +1,4 @@
-#include "ledger/loops.h"
+#include "run/ledger/loops.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "kit/story_clock.h"
+#include "parts/kit/story_clock.h"
 
 namespace orrery::ledger {
 

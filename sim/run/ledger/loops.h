@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <map>
 
-#include "ledger/audit.h"
-#include "ledger/recent.h"
+#include "run/ledger/audit.h"
+#include "run/ledger/recent.h"
 
 namespace orrery::ledger {
 

@@ -1,12 +1,12 @@
-#include "ledger/losses.h"
+#include "run/ledger/losses.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "kit/story_clock.h"
-#include "services/deployment/deployment_events.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/kit/story_clock.h"
 
 namespace orrery::ledger {
 

@@ -6,10 +6,10 @@
 #include <tuple>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "ledger/key_history.h"
-#include "ledger/topology.h"
-#include "services/metrics/data_report.h"
+#include "base/core/flat_table.h"
+#include "parts/metrics/data_report.h"
+#include "run/ledger/key_history.h"
+#include "run/ledger/topology.h"
 
 namespace orrery::ledger {
 

@@ -1,4 +1,4 @@
-#include "ledger/mirrors.h"
+#include "run/ledger/mirrors.h"
 
 #include <algorithm>
 #include <utility>

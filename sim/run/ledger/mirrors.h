@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "ledger/flows.h"
+#include "run/ledger/flows.h"
 
 namespace orrery::ledger {
 

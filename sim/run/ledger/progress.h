@@ -8,9 +8,9 @@
 #include <deque>
 #include <iterator>
 
-#include "core/flat_table.h"
-#include "core/time.h"
-#include "services/protocol/operation.h"
+#include "base/core/flat_table.h"
+#include "base/core/time.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery::ledger {
 

@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "core/flat_table.h"
-#include "core/ring.h"
+#include "base/core/flat_table.h"
+#include "base/core/ring.h"
 
 namespace orrery::ledger {
 

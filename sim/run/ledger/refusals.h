@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "services/data/journal.h"
+#include "parts/data/journal.h"
 
 namespace orrery::ledger {
 

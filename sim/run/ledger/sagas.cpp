@@ -1,12 +1,12 @@
-#include "ledger/sagas.h"
+#include "run/ledger/sagas.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "kit/store_operations.h"
-#include "kit/story_clock.h"
-#include "services/data/accounts.h"
+#include "parts/data/accounts.h"
+#include "parts/kit/store_operations.h"
+#include "parts/kit/story_clock.h"
 
 namespace orrery::ledger {
 

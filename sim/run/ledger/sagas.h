@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "ledger/audit.h"
-#include "ledger/recent.h"
+#include "base/core/flat_table.h"
+#include "run/ledger/audit.h"
+#include "run/ledger/recent.h"
 
 namespace orrery::ledger {
 

@@ -1,8 +1,8 @@
-#include "ledger/topology.h"
+#include "run/ledger/topology.h"
 
 #include <algorithm>
 
-#include "kit/store_operations.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery::ledger {
 

@@ -1,13 +1,13 @@
-#include "ledger/tracer.h"
+#include "run/ledger/tracer.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "kit/store_operations.h"
-#include "kit/story_clock.h"
-#include "ledger/differences.h"
-#include "services/data/machines.h"
+#include "parts/data/machines.h"
+#include "parts/kit/store_operations.h"
+#include "parts/kit/story_clock.h"
+#include "run/ledger/differences.h"
 
 namespace orrery::ledger {
 

@@ -5,10 +5,10 @@
 #include <optional>
 #include <set>
 
-#include "ledger/audit.h"
-#include "ledger/copies.h"
-#include "ledger/mirrors.h"
-#include "ledger/recent.h"
+#include "run/ledger/audit.h"
+#include "run/ledger/copies.h"
+#include "run/ledger/mirrors.h"
+#include "run/ledger/recent.h"
 
 namespace orrery::ledger {
 

@@ -11,7 +11,7 @@
 #include <thread>
 #include <utility>
 
-#include "input/operating_system.h"
+#include "base/input/operating_system.h"
 
 namespace orrery::run_file {
 

@@ -4,7 +4,7 @@
 //   events  for each: kind, time - begin, node, name, peer, id - cause, a, b, c, and then the text of its details
 //   ends    for each event the offset after it, in 32 bits, little-endian
 //   timers  for each: event, number, node, name, due, replaces
-#include "run_file/blocks.h"
+#include "run/run_file/blocks.h"
 
 #include <algorithm>
 #include <cstring>
@@ -12,9 +12,9 @@
 
 #include <fmt/format.h>
 
-#include "run_file/damage.h"
-#include "run_file/format.h"
-#include "run_file/packed_numbers.h"
+#include "run/run_file/damage.h"
+#include "run/run_file/format.h"
+#include "run/run_file/packed_numbers.h"
 
 namespace orrery::run_file {
 

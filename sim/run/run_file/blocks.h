@@ -12,9 +12,9 @@
 
 #include <fmt/format.h>
 
-#include "core/sink.h"
-#include "run_file/event_cells.h"
-#include "run_file/statements.h"
+#include "base/core/sink.h"
+#include "run/run_file/event_cells.h"
+#include "run/run_file/statements.h"
 
 namespace orrery::run_file {
 

@@ -1,4 +1,4 @@
-#include "run_file/bulk_insert.h"
+#include "run/run_file/bulk_insert.h"
 
 #include <string>
 

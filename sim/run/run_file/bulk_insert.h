@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 
 namespace orrery::run_file {
 

@@ -1,13 +1,13 @@
-#include "run_file/causes.h"
+#include "run/run_file/causes.h"
 
 #include <algorithm>
 #include <set>
 #include <tuple>
 #include <utility>
 
+#include "parts/calls/call_events.h"
 #include "patterns/registry.h"
-#include "run_file/span_messages.h"
-#include "services/calls/call_events.h"
+#include "run/run_file/span_messages.h"
 
 namespace orrery::run_file {
 

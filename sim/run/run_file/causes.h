@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::run_file {
 

@@ -1,9 +1,9 @@
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
 
 #include <algorithm>
 #include <filesystem>
 
-#include "core/recoverable_checks.h"
+#include "base/core/recoverable_checks.h"
 #include "run/comparisons.h"
 #include "run/outline.h"
 #include "scenario/loader.h"

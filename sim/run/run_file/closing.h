@@ -5,7 +5,7 @@
 #include <span>
 #include <string>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 #include "scenario/scenario.h"
 
 namespace orrery::run_file {

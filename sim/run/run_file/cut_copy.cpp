@@ -1,11 +1,11 @@
-#include "run_file/cut_copy.h"
+#include "run/run_file/cut_copy.h"
 
 #include <filesystem>
 
 #include <fmt/format.h>
 
-#include "run_file/format.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/format.h"
+#include "run/run_file/sqlite.h"
 
 namespace orrery::run_file {
 

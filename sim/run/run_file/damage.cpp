@@ -1,11 +1,11 @@
-#include "run_file/damage.h"
+#include "run/run_file/damage.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "text/json.h"
+#include "base/core/value_text.h"
+#include "base/text/json.h"
 
 namespace orrery::run_file {
 

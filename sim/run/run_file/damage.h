@@ -5,8 +5,8 @@
 #include <optional>
 #include <string_view>
 
-#include "core/recoverable_checks.h"
-#include "run_file/sqlite.h"
+#include "base/core/recoverable_checks.h"
+#include "run/run_file/sqlite.h"
 
 namespace orrery::run_file {
 

@@ -1,10 +1,10 @@
-#include "run_file/diff.h"
+#include "run/run_file/diff.h"
 
 #include <algorithm>
 #include <cstring>
 
 #include "patterns/registry.h"
-#include "run_file/event_text.h"
+#include "run/run_file/event_text.h"
 
 namespace orrery::run_file {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "run_file/replay.h"
-#include "run_file/run_file.h"
+#include "run/run_file/replay.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::run_file {
 

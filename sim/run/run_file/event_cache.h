@@ -5,7 +5,7 @@
 #include <deque>
 #include <string>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::run_file {
 

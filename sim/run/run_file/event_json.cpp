@@ -1,9 +1,9 @@
-#include "run_file/event_json.h"
+#include "run/run_file/event_json.h"
 
 #include <fmt/format.h>
 
-#include "run_file/json_text.h"
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
+#include "run/run_file/json_text.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "run_file/event_rows.h"
+#include "run/run_file/event_rows.h"
 
 #include <algorithm>
 #include <functional>
@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "run_file/damage.h"
-#include "run_file/format.h"
+#include "run/run_file/damage.h"
+#include "run/run_file/format.h"
 
 namespace orrery::run_file {
 

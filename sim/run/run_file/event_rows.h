@@ -10,11 +10,11 @@
 #include <unordered_set>
 #include <vector>
 
-#include "run_file/blocks.h"
-#include "run_file/event_cache.h"
-#include "run_file/older_names.h"
-#include "run_file/run_file.h"
-#include "run_file/statements.h"
+#include "run/run_file/blocks.h"
+#include "run/run_file/event_cache.h"
+#include "run/run_file/older_names.h"
+#include "run/run_file/run_file.h"
+#include "run/run_file/statements.h"
 
 namespace orrery::run_file {
 

@@ -1,9 +1,9 @@
-#include "run_file/event_text.h"
+#include "run/run_file/event_text.h"
 
 #include <utility>
 
 #include "patterns/registry.h"
-#include "run_file/damage.h"
+#include "run/run_file/damage.h"
 
 namespace orrery::run_file {
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "core/recent_records.h"
+#include "base/core/recent_records.h"
+#include "run/run_file/run_file.h"
 #include "run/story.h"
-#include "run_file/run_file.h"
 
 namespace orrery::run_file {
 

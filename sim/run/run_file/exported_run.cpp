@@ -1,4 +1,4 @@
-#include "run_file/exported_run.h"
+#include "run/run_file/exported_run.h"
 
 #include <algorithm>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "run_file/file_lock.h"
+#include "run/run_file/file_lock.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -11,7 +11,7 @@
 
 #include <fmt/format.h>
 
-#include "input/operating_system.h"
+#include "base/input/operating_system.h"
 
 namespace orrery::run_file {
 

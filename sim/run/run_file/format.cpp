@@ -1,4 +1,4 @@
-#include "run_file/format.h"
+#include "run/run_file/format.h"
 
 #include <algorithm>
 #include <array>
@@ -70,7 +70,7 @@ constexpr Table kTables[] = {
     {"events", "Every event of the run, in order",
      R"(  id INTEGER PRIMARY KEY, -- from 1
   time INTEGER NOT NULL,    -- ns since the start of the run
-  kind INTEGER NOT NULL,    -- kinds.id; determines the meaning of the following columns (sim/core/record.h)
+  kind INTEGER NOT NULL,    -- kinds.id; determines the meaning of the following columns (sim/base/core/record.h)
   node INTEGER,             -- nodes.id
   name INTEGER,             -- names.id
   peer INTEGER,             -- nodes.id
@@ -123,7 +123,7 @@ constexpr Table kTables[] = {
   ended INTEGER NOT NULL,          -- ns: their latest end
   first_request INTEGER NOT NULL,
   last_request INTEGER NOT NULL,
-  spans BLOB                       -- with --packed; encoded (sim/run_file/span_rows.cpp))",
+  spans BLOB                       -- with --packed; encoded (sim/run/run_file/span_rows.cpp))",
      ""},
     {"notes", "Narration of the run, one sentence per row",
      R"(  id INTEGER PRIMARY KEY,
@@ -148,7 +148,7 @@ constexpr Table kTables[] = {
   last INTEGER NOT NULL,              -- id of the last event in this or an earlier block
   first_timer_event INTEGER NOT NULL, -- no timer in this block belongs to an earlier event
   "begin" INTEGER NOT NULL,           -- ns
-  ends BLOB NOT NULL,                 -- these three are encoded (sim/run_file/blocks.cpp)
+  ends BLOB NOT NULL,                 -- these three are encoded (sim/run/run_file/blocks.cpp)
   events BLOB NOT NULL,
   timers BLOB NOT NULL)",
      "", EventForm::packed},

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/record.h"
+#include "base/core/record.h"
 
 namespace orrery::run_file {
 

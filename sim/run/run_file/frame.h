@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::run_file {
 

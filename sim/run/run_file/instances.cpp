@@ -1,8 +1,8 @@
-#include "run_file/instances.h"
+#include "run/run_file/instances.h"
 
 #include <algorithm>
 
-#include "services/deployment/deployment_events.h"
+#include "parts/deployment/deployment_events.h"
 
 namespace orrery::run_file {
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "run_file/run_file.h"
-#include "services/deployment/phase.h"
+#include "parts/deployment/phase.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::run_file {
 

@@ -1,4 +1,4 @@
-#include "run_file/journal_mode.h"
+#include "run/run_file/journal_mode.h"
 
 #include <sys/statfs.h>
 
@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <sqlite3.h>
 
-#include "input/operating_system.h"
+#include "base/input/operating_system.h"
 
 namespace orrery::run_file {
 

@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 
 namespace orrery::run_file {
 

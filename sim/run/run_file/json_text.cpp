@@ -1,4 +1,4 @@
-#include "run_file/json_text.h"
+#include "run/run_file/json_text.h"
 
 #include <algorithm>
 #include <array>
@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "text/json.h"
-#include "text/quoted.h"
+#include "base/text/json.h"
+#include "base/text/quoted.h"
 
 namespace orrery::run_file {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/description.h"
+#include "base/core/description.h"
 
 namespace orrery::run_file {
 

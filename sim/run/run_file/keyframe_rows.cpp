@@ -1,4 +1,4 @@
-#include "run_file/keyframe_rows.h"
+#include "run/run_file/keyframe_rows.h"
 
 #include <algorithm>
 

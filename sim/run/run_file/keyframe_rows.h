@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/record.h"
-#include "run_file/bulk_insert.h"
-#include "run_file/format.h"
-#include "run_file/system_state.h"
+#include "base/core/record.h"
+#include "run/run_file/bulk_insert.h"
+#include "run/run_file/format.h"
+#include "run/run_file/system_state.h"
 
 namespace orrery::run_file {
 

@@ -1,12 +1,12 @@
-#include "run_file/looks.h"
+#include "run/run_file/looks.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
 #include "patterns/registry.h"
+#include "run/run_file/json_text.h"
 #include "run/state_text.h"
-#include "run_file/json_text.h"
 
 namespace orrery::run_file {
 

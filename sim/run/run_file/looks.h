@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "core/message.h"
-#include "core/observed.h"
-#include "core/sink.h"
-#include "run_file/run_file.h"
+#include "base/core/message.h"
+#include "base/core/observed.h"
+#include "base/core/sink.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::run_file {
 

@@ -1,12 +1,12 @@
-#include "run_file/older_names.h"
+#include "run/run_file/older_names.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <nlohmann/json.hpp>
 
+#include "base/text/words.h"
 #include "scenario/migration/stored_names.h"
-#include "text/words.h"
 
 namespace orrery::run_file {
 

@@ -7,7 +7,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "core/record.h"
+#include "base/core/record.h"
 #include "scenario/migration/migration.h"
 
 namespace orrery::run_file {

@@ -7,11 +7,11 @@
 #include <span>
 #include <utility>
 
-#include "run_file/json_text.h"
-#include "run_file/run_file.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/protocol/service_events.h"
+#include "run/run_file/json_text.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::run_file::older {
 

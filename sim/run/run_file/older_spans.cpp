@@ -3,7 +3,7 @@
 // - Each attempt has a timeout timer. It ends with the handler that fires or cancels that timer.
 // - A timer `served` starts the work on the request that is next in the server's queue.
 // - A handler goes on with the span that its timer, its sync or its response belongs to: its subject.
-#include "run_file/older_spans.h"
+#include "run/run_file/older_spans.h"
 
 #include <algorithm>
 #include <deque>
@@ -12,17 +12,17 @@
 #include <unordered_map>
 #include <utility>
 
-#include "kit/system_graph.h"
+#include "parts/calls/connect_timer.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/kit/system_graph.h"
+#include "parts/protocol/connection_close.h"
+#include "parts/protocol/service_events.h"
 #include "patterns/registry.h"
-#include "run_file/closing.h"
-#include "run_file/json_text.h"
-#include "run_file/older_records.h"
-#include "run_file/span_drafts.h"
-#include "services/calls/connect_timer.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/protocol/connection_close.h"
-#include "services/protocol/service_events.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/json_text.h"
+#include "run/run_file/older_records.h"
+#include "run/run_file/span_drafts.h"
 
 namespace orrery::run_file {
 namespace older {

@@ -1,4 +1,4 @@
-#include "run_file/operation_rows.h"
+#include "run/run_file/operation_rows.h"
 
 #include <limits>
 #include <optional>

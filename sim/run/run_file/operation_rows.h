@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
-#include "core/record.h"
-#include "run_file/bulk_insert.h"
+#include "base/core/record.h"
+#include "run/run_file/bulk_insert.h"
 
 namespace orrery::run_file {
 

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 
 namespace orrery::run_file {
 

@@ -1,4 +1,4 @@
-#include "run_file/pending_timers.h"
+#include "run/run_file/pending_timers.h"
 
 #include <algorithm>
 

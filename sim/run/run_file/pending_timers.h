@@ -7,9 +7,9 @@
 
 #include <boost/iterator/filter_iterator.hpp>
 
-#include "core/ids.h"
-#include "core/name.h"
-#include "core/time.h"
+#include "base/core/ids.h"
+#include "base/core/name.h"
+#include "base/core/time.h"
 
 namespace orrery::run_file {
 

@@ -1,9 +1,9 @@
-#include "run_file/portion_rows.h"
+#include "run/run_file/portion_rows.h"
 
 #include <optional>
 
+#include "run/run_file/format.h"
 #include "run/tone_text.h"
-#include "run_file/format.h"
 
 namespace orrery::run_file {
 

@@ -6,16 +6,16 @@
 #include <utility>
 #include <vector>
 
-#include "core/record.h"
-#include "core/sink.h"
+#include "base/core/record.h"
+#include "base/core/sink.h"
+#include "run/run_file/blocks.h"
+#include "run/run_file/bulk_insert.h"
+#include "run/run_file/format.h"
+#include "run/run_file/keyframe_rows.h"
+#include "run/run_file/operation_rows.h"
+#include "run/run_file/span_rows.h"
+#include "run/run_file/system_state.h"
 #include "run/story.h"
-#include "run_file/blocks.h"
-#include "run_file/bulk_insert.h"
-#include "run_file/format.h"
-#include "run_file/keyframe_rows.h"
-#include "run_file/operation_rows.h"
-#include "run_file/span_rows.h"
-#include "run_file/system_state.h"
 
 namespace orrery::run_file {
 

@@ -1,10 +1,10 @@
-#include "run_file/replay.h"
+#include "run/run_file/replay.h"
 
 #include <algorithm>
 #include <vector>
 
-#include "core/recent_records.h"
-#include "run_file/damage.h"
+#include "base/core/recent_records.h"
+#include "run/run_file/damage.h"
 
 namespace orrery::run_file {
 

@@ -5,8 +5,8 @@
 #include <functional>
 #include <span>
 
-#include "core/sink.h"
-#include "run_file/run_file.h"
+#include "base/core/sink.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::run_file {
 

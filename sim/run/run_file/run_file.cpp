@@ -1,4 +1,4 @@
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 #include <unistd.h>
 
@@ -9,26 +9,26 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "core/value_text.h"
-#include "input/installation.h"
+#include "base/core/value_text.h"
+#include "base/input/installation.h"
+#include "base/text/json.h"
+#include "base/text/safe_text.h"
+#include "run/run_file/damage.h"
+#include "run/run_file/event_rows.h"
+#include "run/run_file/file_lock.h"
+#include "run/run_file/format.h"
+#include "run/run_file/json_text.h"
+#include "run/run_file/older_spans.h"
+#include "run/run_file/span_rows.h"
+#include "run/run_file/sqlite.h"
+#include "run/run_file/statements.h"
+#include "run/run_file/target_file.h"
+#include "run/run_file/versions.h"
 #include "run/story.h"
 #include "run/tone_text.h"
-#include "run_file/damage.h"
-#include "run_file/event_rows.h"
-#include "run_file/file_lock.h"
-#include "run_file/format.h"
-#include "run_file/json_text.h"
-#include "run_file/older_spans.h"
-#include "run_file/span_rows.h"
-#include "run_file/sqlite.h"
-#include "run_file/statements.h"
-#include "run_file/target_file.h"
-#include "run_file/versions.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/migration/stored_names.h"
 #include "scenario/stored_text.h"
-#include "text/json.h"
-#include "text/safe_text.h"
 
 namespace orrery::run_file {
 

@@ -11,11 +11,11 @@
 
 #include <tl/expected.hpp>
 
-#include "core/observed.h"
-#include "core/sink.h"
-#include "core/span.h"
+#include "base/core/observed.h"
+#include "base/core/sink.h"
+#include "base/core/span.h"
 #include "run/result.h"
-#include "run_file/system_state.h"
+#include "run/run_file/system_state.h"
 
 namespace orrery::run_file {
 

@@ -1,11 +1,11 @@
-#include "run_file/run_rows.h"
+#include "run/run_file/run_rows.h"
 
 #include <cstdint>
 #include <string_view>
 
 #include <fmt/format.h>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery::run_file {
 

@@ -1,9 +1,9 @@
 // The rows that a run writes once: what it is of, and what came of it.
 #pragma once
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 #include "run/result.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 #include "scenario/scenario.h"
 
 namespace orrery::run_file {

@@ -1,10 +1,10 @@
-#include "run_file/span_drafts.h"
+#include "run/run_file/span_drafts.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
-#include "core/trace_context.h"
+#include "base/core/check.h"
+#include "base/core/trace_context.h"
 
 namespace orrery::run_file {
 

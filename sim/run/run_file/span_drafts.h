@@ -5,8 +5,8 @@
 #include <map>
 #include <vector>
 
-#include "core/record.h"
-#include "core/span.h"
+#include "base/core/record.h"
+#include "base/core/span.h"
 
 namespace orrery::run_file {
 

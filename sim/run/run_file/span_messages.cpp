@@ -1,9 +1,9 @@
-#include "run_file/span_messages.h"
+#include "run/run_file/span_messages.h"
 
 #include <algorithm>
 
-#include "run_file/json_text.h"
-#include "services/protocol/service_call.h"
+#include "parts/protocol/service_call.h"
+#include "run/run_file/json_text.h"
 
 namespace orrery::run_file {
 namespace {

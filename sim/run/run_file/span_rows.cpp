@@ -1,5 +1,5 @@
 // A packed block has the columns of each span in turn, each as its signed difference from that of the span before.
-#include "run_file/span_rows.h"
+#include "run/run_file/span_rows.h"
 
 #include <algorithm>
 #include <array>
@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "run_file/damage.h"
-#include "run_file/packed_numbers.h"
+#include "run/run_file/damage.h"
+#include "run/run_file/packed_numbers.h"
 
 namespace orrery::run_file {
 

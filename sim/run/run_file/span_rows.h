@@ -8,11 +8,11 @@
 #include <span>
 #include <vector>
 
-#include "core/sink.h"
-#include "core/span.h"
-#include "run_file/bulk_insert.h"
-#include "run_file/format.h"
-#include "run_file/statements.h"
+#include "base/core/sink.h"
+#include "base/core/span.h"
+#include "run/run_file/bulk_insert.h"
+#include "run/run_file/format.h"
+#include "run/run_file/statements.h"
 
 namespace orrery::run_file {
 

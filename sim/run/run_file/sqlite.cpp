@@ -1,4 +1,4 @@
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 
 #include <cerrno>
 #include <cstring>

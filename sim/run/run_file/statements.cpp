@@ -1,4 +1,4 @@
-#include "run_file/statements.h"
+#include "run/run_file/statements.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 
 namespace orrery {
 

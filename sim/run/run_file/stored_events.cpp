@@ -1,4 +1,4 @@
-#include "export/stored_events.h"
+#include "run/run_file/stored_events.h"
 
 #include "patterns/registry.h"
 

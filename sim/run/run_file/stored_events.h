@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "run_file/run_file.h"
-#include "services/data/commit_history.h"
+#include "parts/data/commit_history.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::run_file {
 

@@ -1,8 +1,8 @@
-#include "run_file/system_state.h"
+#include "run/run_file/system_state.h"
 
 #include <algorithm>
 
-#include "services/deployment/phase.h"
+#include "parts/deployment/phase.h"
 
 namespace orrery::run_file {
 

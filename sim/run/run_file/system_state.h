@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "core/record.h"
-#include "core/sink.h"
-#include "run_file/pending_timers.h"
+#include "base/core/record.h"
+#include "base/core/sink.h"
+#include "run/run_file/pending_timers.h"
 
 namespace orrery::run_file {
 

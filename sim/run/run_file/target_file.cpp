@@ -1,4 +1,4 @@
-#include "run_file/target_file.h"
+#include "run/run_file/target_file.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -13,9 +13,9 @@
 
 #include <fmt/format.h>
 
-#include "run_file/file_lock.h"
-#include "run_file/format.h"
-#include "run_file/journal_mode.h"
+#include "run/run_file/file_lock.h"
+#include "run/run_file/format.h"
+#include "run/run_file/journal_mode.h"
 
 namespace orrery::run_file {
 

@@ -1,12 +1,12 @@
-#include "run_file/versions.h"
+#include "run/run_file/versions.h"
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "input/installation.h"
+#include "base/core/value_text.h"
+#include "base/input/installation.h"
 #include "run/fingerprint.h"
 #include "run/launch.h"
-#include "run_file/older_names.h"
+#include "run/run_file/older_names.h"
 
 namespace orrery::run_file {
 

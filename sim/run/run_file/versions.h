@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "run/run.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::run_file {
 

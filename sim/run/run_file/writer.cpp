@@ -1,4 +1,4 @@
-#include "run_file/writer.h"
+#include "run/run_file/writer.h"
 
 #include <algorithm>
 #include <array>
@@ -10,19 +10,19 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "core/life_cycle.h"
-#include "input/installation.h"
-#include "input/operating_system.h"
+#include "base/core/life_cycle.h"
+#include "base/input/installation.h"
+#include "base/input/operating_system.h"
+#include "base/text/json.h"
+#include "run/run_file/background.h"
+#include "run/run_file/format.h"
+#include "run/run_file/journal_mode.h"
+#include "run/run_file/json_text.h"
+#include "run/run_file/portion_rows.h"
+#include "run/run_file/run_rows.h"
+#include "run/run_file/sqlite.h"
+#include "run/run_file/target_file.h"
 #include "run/story.h"
-#include "run_file/background.h"
-#include "run_file/format.h"
-#include "run_file/journal_mode.h"
-#include "run_file/json_text.h"
-#include "run_file/portion_rows.h"
-#include "run_file/run_rows.h"
-#include "run_file/sqlite.h"
-#include "run_file/target_file.h"
-#include "text/json.h"
 
 namespace orrery::run_file {
 

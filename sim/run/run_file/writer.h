@@ -6,9 +6,9 @@
 
 #include <tl/expected.hpp>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 #include "run/run.h"
-#include "run_file/format.h"
+#include "run/run_file/format.h"
 #include "scenario/scenario.h"
 
 namespace orrery::run_file {

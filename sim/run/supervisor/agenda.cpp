@@ -1,4 +1,4 @@
-#include "supervisor/agenda.h"
+#include "run/supervisor/agenda.h"
 
 #include <utility>
 

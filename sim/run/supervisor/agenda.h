@@ -4,7 +4,7 @@
 #include <functional>
 #include <memory>
 
-#include "core/world_control.h"
+#include "base/core/world_control.h"
 
 namespace orrery::supervisor {
 

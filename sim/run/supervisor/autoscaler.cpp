@@ -1,9 +1,9 @@
-#include "supervisor/autoscaler.h"
+#include "run/supervisor/autoscaler.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "services/deployment/deployment_events.h"
+#include "parts/deployment/deployment_events.h"
 
 namespace orrery::supervisor {
 

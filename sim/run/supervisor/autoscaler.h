@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "supervisor/replica_controller.h"
-#include "supervisor/scale_decider.h"
-#include "supervisor/supervisor.h"
-#include "supervisor/usage_meter.h"
+#include "run/supervisor/replica_controller.h"
+#include "run/supervisor/scale_decider.h"
+#include "run/supervisor/supervisor.h"
+#include "run/supervisor/usage_meter.h"
 
 namespace orrery::supervisor {
 

@@ -1,16 +1,16 @@
-#include "supervisor/container.h"
+#include "run/supervisor/container.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/log_holds.h"
-#include "kit/node_kind.h"
-#include "services/deployment/deployment_events.h"
-#include "services/deployment/resource_settings.h"
-#include "services/deployment/rollout_settings.h"
-#include "services/protocol/stretched.h"
-#include "services/server/probes.h"
-#include "supervisor/pod.h"
+#include "base/core/log_holds.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/deployment/resource_settings.h"
+#include "parts/deployment/rollout_settings.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/stretched.h"
+#include "parts/server/probes.h"
+#include "run/supervisor/pod.h"
 
 namespace orrery::supervisor {
 

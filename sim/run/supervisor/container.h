@@ -8,11 +8,11 @@
 #include <list>
 #include <vector>
 
-#include "core/supervised_process.h"
-#include "supervisor/deployment.h"
-#include "supervisor/prober.h"
-#include "supervisor/restart_backoff.h"
-#include "supervisor/sync_clock.h"
+#include "base/core/supervised_process.h"
+#include "run/supervisor/deployment.h"
+#include "run/supervisor/prober.h"
+#include "run/supervisor/restart_backoff.h"
+#include "run/supervisor/sync_clock.h"
 
 namespace orrery::supervisor {
 

@@ -1,6 +1,6 @@
-#include "supervisor/control_plane.h"
+#include "run/supervisor/control_plane.h"
 
-#include "supervisor/autoscaler.h"
+#include "run/supervisor/autoscaler.h"
 
 namespace orrery::supervisor {
 

@@ -4,8 +4,8 @@
 #include <memory>
 #include <vector>
 
-#include "supervisor/rollouts.h"
-#include "supervisor/supervisor.h"
+#include "run/supervisor/rollouts.h"
+#include "run/supervisor/supervisor.h"
 
 namespace orrery::supervisor {
 

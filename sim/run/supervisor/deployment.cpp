@@ -1,11 +1,11 @@
-#include "supervisor/deployment.h"
+#include "run/supervisor/deployment.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
-#include "services/deployment/deployment_events.h"
-#include "supervisor/pod.h"
+#include "base/core/check.h"
+#include "parts/deployment/deployment_events.h"
+#include "run/supervisor/pod.h"
 
 namespace orrery::supervisor {
 

@@ -5,11 +5,11 @@
 #include <span>
 #include <vector>
 
-#include "core/endpoint_list.h"
-#include "core/observed.h"
-#include "kit/system_graph.h"
-#include "services/deployment/lifecycle_settings.h"
-#include "supervisor/instance.h"
+#include "base/core/endpoint_list.h"
+#include "base/core/observed.h"
+#include "parts/deployment/lifecycle_settings.h"
+#include "parts/kit/system_graph.h"
+#include "run/supervisor/instance.h"
 
 namespace orrery {
 class World;

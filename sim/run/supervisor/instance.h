@@ -1,9 +1,9 @@
 // What a supervisor knows about one node of a supervised group.
 #pragma once
 
-#include "core/ids.h"
-#include "core/time.h"
-#include "services/deployment/phase.h"
+#include "base/core/ids.h"
+#include "base/core/time.h"
+#include "parts/deployment/phase.h"
 
 namespace orrery::supervisor {
 

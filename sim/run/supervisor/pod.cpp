@@ -1,8 +1,8 @@
-#include "supervisor/pod.h"
+#include "run/supervisor/pod.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::supervisor {
 

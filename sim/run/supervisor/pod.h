@@ -3,7 +3,7 @@
 
 #include <list>
 
-#include "supervisor/container.h"
+#include "run/supervisor/container.h"
 
 namespace orrery::supervisor {
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "services/deployment/lifecycle_settings.h"
+#include "parts/deployment/lifecycle_settings.h"
 
 namespace orrery::supervisor {
 

@@ -1,10 +1,10 @@
-#include "supervisor/prober.h"
+#include "run/supervisor/prober.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "services/deployment/deployment_events.h"
-#include "supervisor/container.h"
+#include "parts/deployment/deployment_events.h"
+#include "run/supervisor/container.h"
 
 namespace orrery::supervisor {
 

@@ -6,9 +6,9 @@
 #include <cstdint>
 
 #include "engine/world.h"
-#include "services/protocol/health_probe.h"
-#include "supervisor/agenda.h"
-#include "supervisor/probe_verdict.h"
+#include "parts/protocol/health_probe.h"
+#include "run/supervisor/agenda.h"
+#include "run/supervisor/probe_verdict.h"
 
 namespace orrery::supervisor {
 

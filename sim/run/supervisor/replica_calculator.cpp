@@ -1,4 +1,4 @@
-#include "supervisor/replica_calculator.h"
+#include "run/supervisor/replica_calculator.h"
 
 #include <algorithm>
 #include <cmath>

@@ -6,8 +6,8 @@
 #include <optional>
 #include <span>
 
-#include "services/deployment/autoscale_settings.h"
-#include "supervisor/instance.h"
+#include "parts/deployment/autoscale_settings.h"
+#include "run/supervisor/instance.h"
 
 namespace orrery::supervisor {
 

@@ -1,11 +1,11 @@
-#include "supervisor/replica_controller.h"
+#include "run/supervisor/replica_controller.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
-#include "core/check.h"
-#include "services/deployment/deployment_events.h"
+#include "base/core/check.h"
+#include "parts/deployment/deployment_events.h"
 
 namespace orrery::supervisor {
 

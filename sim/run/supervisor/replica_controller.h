@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "core/world_control.h"
-#include "supervisor/deployment.h"
-#include "supervisor/replica_sets.h"
+#include "base/core/world_control.h"
+#include "run/supervisor/deployment.h"
+#include "run/supervisor/replica_sets.h"
 
 namespace orrery::supervisor {
 

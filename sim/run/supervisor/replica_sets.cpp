@@ -1,10 +1,10 @@
-#include "supervisor/replica_sets.h"
+#include "run/supervisor/replica_sets.h"
 
 #include <algorithm>
 #include <cstdint>
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::supervisor {
 

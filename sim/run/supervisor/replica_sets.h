@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "services/deployment/rollout_settings.h"
+#include "parts/deployment/rollout_settings.h"
 
 namespace orrery::supervisor {
 

@@ -1,8 +1,8 @@
-#include "supervisor/restart_backoff.h"
+#include "run/supervisor/restart_backoff.h"
 
 #include <algorithm>
 
-#include "services/protocol/stretched.h"
+#include "parts/protocol/stretched.h"
 
 namespace orrery::supervisor {
 

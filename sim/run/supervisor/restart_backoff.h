@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "core/random.h"
-#include "core/time.h"
+#include "base/core/random.h"
+#include "base/core/time.h"
 
 namespace orrery::supervisor {
 

@@ -1,10 +1,10 @@
-#include "supervisor/rollouts.h"
+#include "run/supervisor/rollouts.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::supervisor {
 

@@ -4,9 +4,9 @@
 #include <memory>
 #include <vector>
 
-#include "faults/rollout_control.h"
-#include "supervisor/replica_controller.h"
-#include "supervisor/supervisor.h"
+#include "engine/faults/rollout_control.h"
+#include "run/supervisor/replica_controller.h"
+#include "run/supervisor/supervisor.h"
 
 namespace orrery::supervisor {
 

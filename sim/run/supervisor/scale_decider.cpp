@@ -1,10 +1,10 @@
-#include "supervisor/scale_decider.h"
+#include "run/supervisor/scale_decider.h"
 
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::supervisor {
 

@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "services/deployment/autoscale_settings.h"
+#include "parts/deployment/autoscale_settings.h"
 
 namespace orrery::supervisor {
 

@@ -1,10 +1,10 @@
-#include "supervisor/supervisor.h"
+#include "run/supervisor/supervisor.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
+#include "run/supervisor/pod.h"
 #include "scenario/pods.h"
-#include "supervisor/pod.h"
 
 namespace orrery::supervisor {
 

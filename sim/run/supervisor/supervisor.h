@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "engine/world.h"
+#include "run/supervisor/deployment.h"
 #include "scenario/scenario.h"
-#include "supervisor/deployment.h"
 
 namespace orrery::supervisor {
 

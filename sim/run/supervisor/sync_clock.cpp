@@ -1,9 +1,9 @@
-#include "supervisor/sync_clock.h"
+#include "run/supervisor/sync_clock.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "services/protocol/stretched.h"
+#include "base/core/check.h"
+#include "parts/protocol/stretched.h"
 
 namespace orrery::supervisor {
 

@@ -7,7 +7,7 @@
 
 #include <optional>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery::supervisor {
 

@@ -1,9 +1,9 @@
-#include "supervisor/usage_meter.h"
+#include "run/supervisor/usage_meter.h"
 
 #include <cmath>
 
-#include "core/check.h"
-#include "services/events/lag_survey.h"
+#include "base/core/check.h"
+#include "parts/events/lag_survey.h"
 
 namespace orrery::supervisor {
 

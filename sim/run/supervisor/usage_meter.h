@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "engine/world.h"
-#include "supervisor/deployment.h"
-#include "supervisor/replica_calculator.h"
+#include "run/supervisor/deployment.h"
+#include "run/supervisor/replica_calculator.h"
 
 namespace orrery::supervisor {
 

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "core/trace.h"
-#include "core/value_text.h"
+#include "base/core/trace.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 namespace {

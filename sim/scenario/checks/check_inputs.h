@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "input/recognised_input.h"
+#include "base/input/recognised_input.h"
 #include "scenario/language/fields.h"
 
 namespace orrery {

@@ -4,18 +4,18 @@
 
 #include <fmt/format.h>
 
-#include "core/labels.h"
-#include "core/trace.h"
-#include "core/value_text.h"
-#include "kit/node_kind.h"
+#include "base/core/labels.h"
+#include "base/core/trace.h"
+#include "base/core/value_text.h"
+#include "parts/data/machines.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/registry.h"
 #include "patterns/size_limits.h"
 #include "scenario/checks/check_names.h"
 #include "scenario/checks/check_steps.h"
 #include "scenario/diagnostics.h"
 #include "scenario/expectations/metric_guard_text.h"
-#include "services/data/machines.h"
-#include "services/deployment/deployment_settings.h"
 
 namespace orrery {
 

@@ -1,6 +1,6 @@
 #include "scenario/checks/check_names.h"
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

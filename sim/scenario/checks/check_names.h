@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "core/name.h"
-#include "kit/system_graph.h"
+#include "base/core/name.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "kit/call_cycles.h"
+#include "parts/kit/call_cycles.h"
 
 namespace orrery {
 

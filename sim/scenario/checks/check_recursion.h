@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 #include "scenario/language/fields.h"
 
 namespace orrery {

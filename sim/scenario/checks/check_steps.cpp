@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
+#include "base/core/value_text.h"
+#include "parts/data/machines.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
 #include "scenario/diagnostics.h"
-#include "services/data/machines.h"
 
 namespace orrery {
 

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "kit/linearizability.h"
-#include "kit/nothing_lost.h"
+#include "parts/kit/linearizability.h"
+#include "parts/kit/nothing_lost.h"
 #include "patterns/registry.h"
 
 namespace orrery {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "base/text/words.h"
 #include "scenario/language/stored_settings.h"
-#include "text/words.h"
 
 namespace orrery {
 

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kit/node_kind.h"
-#include "services/deployment/autoscale_settings.h"
-#include "text/quoted.h"
-#include "text/words.h"
+#include "base/text/quoted.h"
+#include "base/text/words.h"
+#include "parts/deployment/autoscale_settings.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

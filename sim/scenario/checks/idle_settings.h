@@ -1,7 +1,7 @@
 // Finds the settings that have no effect because of another one.
 #pragma once
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 #include "scenario/language/fields.h"
 
 namespace orrery {

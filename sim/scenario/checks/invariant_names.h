@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "faults/fault_times.h"
+#include "base/core/value_text.h"
+#include "engine/faults/fault_times.h"
 #include "scenario/faults/fault_plan.h"
 
 namespace orrery {

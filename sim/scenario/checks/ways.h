@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "kit/client_records.h"
-#include "kit/system_graph.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

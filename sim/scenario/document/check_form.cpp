@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/fields.h"
 

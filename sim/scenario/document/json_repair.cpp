@@ -5,9 +5,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/text/json.h"
 #include "scenario/document/yaml_extent.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/json.h"
 
 namespace orrery {
 

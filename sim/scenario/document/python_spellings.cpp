@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "text/words.h"
+#include "base/text/words.h"
 
 namespace orrery {
 namespace {

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "text/file_reads.h"
-#include "text/text_encoding.h"
+#include "base/text/file_reads.h"
+#include "base/text/text_encoding.h"
 
 namespace orrery {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
+#include "base/text/ascii.h"
 #include "scenario/document/yaml_extent.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/ascii.h"
 
 namespace orrery {
 

@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "base/text/json.h"
 #include "scenario/document/json_repair.h"
 #include "scenario/document/value_marks.h"
 #include "scenario/document/yaml_extent.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
-#include "text/json.h"
 
 namespace orrery {
 

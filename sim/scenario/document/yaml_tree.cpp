@@ -11,15 +11,15 @@
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/parser.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
+#include "base/text/text_encoding.h"
+#include "base/text/words.h"
 #include "scenario/document/flow_mistake.h"
 #include "scenario/document/python_spellings.h"
 #include "scenario/document/yaml_anchors.h"
 #include "scenario/document/yaml_writer.h"
-#include "text/ascii.h"
-#include "text/decimal.h"
-#include "text/text_encoding.h"
-#include "text/words.h"
 
 namespace orrery {
 namespace {

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "text/safe_text.h"
-#include "text/words.h"
-#include "text/wrapped_text.h"
+#include "base/text/safe_text.h"
+#include "base/text/words.h"
+#include "base/text/wrapped_text.h"
 
 namespace orrery {
 

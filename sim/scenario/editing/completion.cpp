@@ -1,20 +1,20 @@
-#include "editing/completion.h"
+#include "scenario/editing/completion.h"
 
 #include <algorithm>
 #include <map>
 #include <set>
 #include <span>
 
-#include "core/form.h"
-#include "core/statistic.h"
-#include "editing/knob_values.h"
+#include "base/core/form.h"
+#include "base/core/statistic.h"
+#include "base/text/quoted.h"
+#include "parts/calls/policies.h"
 #include "patterns/registry.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/language/language.h"
 #include "scenario/system/regions.h"
-#include "services/calls/policies.h"
-#include "text/quoted.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 namespace {
 
@@ -202,4 +202,4 @@ Completions completionsAt(std::string_view text, std::string_view before) {
   return found;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

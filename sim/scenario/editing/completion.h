@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 struct Completion {
   std::string text;  // a key with its colon and a space, or a value
@@ -20,4 +20,4 @@ struct Completions {
 // `before` is the part of the text before the cursor.
 Completions completionsAt(std::string_view text, std::string_view before);
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

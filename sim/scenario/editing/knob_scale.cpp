@@ -1,13 +1,13 @@
-#include "editing/knob_scale.h"
+#include "scenario/editing/knob_scale.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "text/decimal.h"
+#include "base/text/decimal.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 namespace {
 
@@ -101,4 +101,4 @@ std::string KnobScale::text(double figure) const {
   return fmt::format("{:.{}f}{}", figure, decimalsNeeded(figure), unit_);
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -4,10 +4,10 @@
 #include <optional>
 #include <string>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 #include "scenario/scenario.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 class KnobScale {
  public:
@@ -34,4 +34,4 @@ class KnobScale {
   int decimals_ = 0;
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

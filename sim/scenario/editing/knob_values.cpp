@@ -1,21 +1,21 @@
-#include "editing/knob_values.h"
+#include "scenario/editing/knob_values.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "editing/setting_field.h"
-#include "editing/yaml_patch.h"
+#include "base/text/quoted.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/setting_field.h"
+#include "scenario/editing/yaml_patch.h"
 #include "scenario/language/manifest_edit.h"
 #include "scenario/language/manifest_fragment.h"
 #include "scenario/language/setting_argument.h"
 #include "scenario/language/settings.h"
 #include "scenario/migration/migration.h"
-#include "text/quoted.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 namespace {
 
@@ -181,4 +181,4 @@ EditedText withSetting(const std::string& source, const std::string& variant, st
   return value.empty() ? without_yaml_key(*edited, keys) : with_yaml_value(*edited, keys, value);
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -7,11 +7,11 @@
 #include <utility>
 #include <vector>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/scenario.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 struct KnobValue {
   Knob knob;
@@ -41,4 +41,4 @@ std::optional<std::string> givenValue(const YamlNode& root, std::string_view pat
 EditedText withSetting(const std::string& text, const std::string& variant, std::string_view path,
                        const std::string& yaml);
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -1,18 +1,18 @@
-#include "editing/load_level.h"
+#include "scenario/editing/load_level.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "editing/knob_values.h"
-#include "input/input_report.h"
-#include "kit/setting_condition.h"
+#include "base/input/input_report.h"
+#include "parts/clients/arrivals.h"
+#include "parts/kit/setting_condition.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/language/setting_argument.h"
-#include "services/clients/arrivals.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 namespace {
 
 const Parameter* arrivalsOf(const Group& group) {
@@ -94,4 +94,4 @@ std::vector<std::pair<std::string, std::string>> loadOverrides(const Scenario& s
   return overrides;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -8,7 +8,7 @@
 #include "scenario/document/yaml_edit.h"
 #include "scenario/scenario.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 struct LoadLevel {
   double amount = 0;      // proportional to the load; 0 if there is none to scale
@@ -22,4 +22,4 @@ EditedText withLoadScaled(const Scenario& scenario, double factor);
 // The same change as overrides, each a path and a value.
 std::vector<std::pair<std::string, std::string>> loadOverrides(const Scenario& scenario, double factor);
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

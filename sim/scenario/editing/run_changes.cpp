@@ -1,13 +1,13 @@
-#include "editing/run_changes.h"
+#include "scenario/editing/run_changes.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "editing/knob_values.h"
-#include "editing/setting_differences.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
+#include "scenario/editing/setting_differences.h"
 #include "scenario/faults/read_faults.h"
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/call_defaults.h"
@@ -16,7 +16,7 @@
 #include "scenario/language/settings.h"
 #include "scenario/system/derived_settings.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 namespace {
 
@@ -97,7 +97,7 @@ struct FaultWords {
     YamlNode options = settings;
     for (const std::string_view key : {"at", "during", "every", "for"}) {
       if (const std::string value = text_at(options, key); !value.empty())
-        all += fmt::format(" {} {}", key == "during" ? "from" : key, readableValue(roundedTime(value)));
+        all += fmt::format(" {} {}", key == "during" ? "from" : key, readableValue(builder::roundedTime(value)));
       erase(options, key);
     }
     return options.entries.empty() ? all : fmt::format("{} ({})", all, readableValue(valueWords(options)));
@@ -122,9 +122,8 @@ std::vector<FaultWords> enabledFaults(const Scenario& scenario, const YamlNode& 
     const std::string target = std::visit([](const auto& one) { return one.text(); }, fault->target);
     YamlNode settings = *items[i];
     for (const std::string_view key : {"id", "enabled", "optional"}) erase(settings, key);
-    std::erase_if(settings.entries, [&](const YamlEntry& entry) {
-      return entry.key == verb.name.text() || entry.value.text == target;
-    });
+    std::erase_if(settings.entries,
+                  [&](const YamlEntry& entry) { return entry.key == verb.name.text() || entry.value.text == target; });
     all.push_back({fault->id,
                    fmt::format("{} {} {}", noun_of(verb), verb.told.empty() ? "for" : verb.told.preposition, target),
                    std::move(settings)});
@@ -219,4 +218,4 @@ std::vector<std::string> changesInWords(const Scenario& before, std::uint64_t se
   return lines;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

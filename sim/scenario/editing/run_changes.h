@@ -7,7 +7,7 @@
 
 #include "scenario/scenario.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 // The beginning of the line about `run_for`.
 inline constexpr const char* kRunLengthWords = "Length of the run:";
@@ -17,4 +17,4 @@ inline constexpr const char* kRunLengthWords = "Length of the run:";
 std::vector<std::string> changesInWords(const Scenario& before, std::uint64_t seedBefore, const Scenario& after,
                                         std::uint64_t seedAfter);
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -1,17 +1,17 @@
-#include "editing/setting_differences.h"
+#include "scenario/editing/setting_differences.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "editing/knob_values.h"
+#include "base/text/quoted.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/faults/read_faults.h"
 #include "scenario/language/settings.h"
-#include "text/quoted.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 namespace {
 
@@ -104,4 +104,4 @@ std::vector<SettingDifference> settingDifferences(const std::string& before, con
   return one && other ? treeDifferences(*one, *other) : std::vector<SettingDifference>();
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -8,7 +8,7 @@
 
 #include "scenario/document/yaml_tree.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 inline constexpr std::string_view kFaultPathPrefix = "faults.";
 
@@ -31,4 +31,4 @@ std::vector<SettingDifference> settingDifferences(const std::string& before, con
 // The same for the trees of two scenarios.
 std::vector<SettingDifference> treeDifferences(const YamlNode& before, const YamlNode& after);
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

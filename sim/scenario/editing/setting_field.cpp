@@ -1,15 +1,15 @@
-#include "editing/setting_field.h"
+#include "scenario/editing/setting_field.h"
 
 #include <fmt/format.h>
 
-#include "core/form.h"
-#include "core/statistic.h"
-#include "core/value_text.h"
-#include "faults/fault_example.h"
+#include "base/core/form.h"
+#include "base/core/statistic.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
+#include "engine/faults/fault_example.h"
 #include "scenario/document/yaml_writer.h"
-#include "text/ascii.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 SettingField fieldOf(const Parameter& parameter, std::string_view prefix) {
   SettingField field{fmt::format("{}{}", prefix, parameter.path), parameter};
@@ -75,4 +75,4 @@ SettingChange changeOf(const SettingField& field, std::string_view entered) {
   return {field.path, scalar_yaml(fmt::format("{}{}{}", shown.substr(0, first), entered, shown.substr(digit + 1)))};
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

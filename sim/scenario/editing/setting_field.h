@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 struct SettingField {
   std::string path;  // as the form shows it and reports it
@@ -39,4 +39,4 @@ std::string fallbackOf(const SettingField& field);
 // takes the unit that the field shows.
 SettingChange changeOf(const SettingField& field, std::string_view entered);
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -1,15 +1,15 @@
-#include "editing/stepped_value.h"
+#include "scenario/editing/stepped_value.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "faults/fault_example.h"
-#include "text/ascii.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
+#include "engine/faults/fault_example.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 namespace {
 
@@ -97,4 +97,4 @@ std::vector<std::string> suggestedWords(const Parameter& parameter) {
   return words;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -1,9 +1,9 @@
 // Values of a setting that a mouse can choose.
 #pragma once
 
-#include "editing/setting_field.h"
+#include "scenario/editing/setting_field.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 // The field's value with one number moved to the next round value; `direction` is 1 or -1. That number is the first
 // that ends at or after `cursor`, which moves to its start. Empty if the value has no such number.
@@ -13,4 +13,4 @@ std::string steppedValue(const SettingField& field, int direction, int& cursor);
 // with a digit.
 std::vector<std::string> suggestedWords(const Parameter& parameter);
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -1,16 +1,16 @@
-#include "editing/supervised_groups.h"
+#include "scenario/editing/supervised_groups.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
+#include "parts/deployment/autoscale_settings.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/deployment/lifecycle_settings.h"
+#include "parts/deployment/rollout_settings.h"
 #include "scenario/pods.h"
-#include "services/deployment/autoscale_settings.h"
-#include "services/deployment/deployment_settings.h"
-#include "services/deployment/lifecycle_settings.h"
-#include "services/deployment/rollout_settings.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 namespace {
 
@@ -78,4 +78,4 @@ std::string badVersionFault(const Group& group) {
                      group.values.has("error_rate") ? "error_rate: 100%" : "deployment.start_time: 24h");
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -5,7 +5,7 @@
 
 #include "scenario/scenario.h"
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 // Upper estimates, which include the group's sidecars. They are zero for a group without a supervisor.
 struct SupervisorTimes {
@@ -21,4 +21,4 @@ SupervisorTimes supervisorTimes(const Scenario& scenario, std::string_view group
 std::string rolloutFault(const Group& group);
 std::string badVersionFault(const Group& group);
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

@@ -1,7 +1,7 @@
 // The scenarios that a new document can start from.
 #pragma once
 
-namespace orrery::gui {
+namespace orrery::editing {
 
 inline constexpr const char* kService = R"(orrery: 2
 title: My service
@@ -94,4 +94,4 @@ run_for: 10s
 system:
 )";
 
-}  // namespace orrery::gui
+}  // namespace orrery::editing

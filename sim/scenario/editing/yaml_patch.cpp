@@ -1,4 +1,4 @@
-#include "editing/yaml_patch.h"
+#include "scenario/editing/yaml_patch.h"
 
 #include <algorithm>
 

@@ -5,13 +5,13 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
+#include "base/text/quoted.h"
+#include "base/text/words.h"
 #include "scenario/checks/group_checks.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/scenario.h"
-#include "text/ascii.h"
-#include "text/quoted.h"
-#include "text/words.h"
 
 namespace orrery {
 

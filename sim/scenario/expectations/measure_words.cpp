@@ -5,12 +5,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/statistic.h"
+#include "base/core/statistic.h"
+#include "base/text/quoted.h"
+#include "base/text/replace.h"
+#include "base/text/words.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/quoted.h"
-#include "text/replace.h"
-#include "text/words.h"
 
 namespace orrery {
 

@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/metrics/operation_metrics.h"
 #include "patterns/registry.h"
 #include "scenario/diagnostics.h"
-#include "services/metrics/operation_metrics.h"
 
 namespace orrery {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "kit/metric.h"
-#include "kit/system_graph.h"
+#include "parts/kit/metric.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

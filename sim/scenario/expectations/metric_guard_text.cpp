@@ -4,21 +4,21 @@
 
 #include <fmt/format.h>
 
-#include "core/statistic.h"
-#include "kit/metric_guards.h"
+#include "base/core/statistic.h"
+#include "base/text/ascii.h"
+#include "base/text/quoted.h"
+#include "base/text/words.h"
+#include "parts/kit/metric_guards.h"
+#include "parts/metrics/data_report.h"
+#include "parts/metrics/fault_delays.h"
+#include "parts/metrics/link_metrics.h"
+#include "parts/metrics/load_metrics.h"
 #include "patterns/registry.h"
 #include "scenario/diagnostics.h"
 #include "scenario/expectations/measure_words.h"
 #include "scenario/expectations/measured_operation.h"
 #include "scenario/expectations/read_expectations.h"
 #include "scenario/language/everyday_names.h"
-#include "services/metrics/data_report.h"
-#include "services/metrics/fault_delays.h"
-#include "services/metrics/link_metrics.h"
-#include "services/metrics/load_metrics.h"
-#include "text/ascii.h"
-#include "text/quoted.h"
-#include "text/words.h"
 
 namespace orrery {
 

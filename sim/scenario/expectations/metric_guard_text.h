@@ -6,8 +6,8 @@
 
 #include <tl/expected.hpp>
 
-#include "kit/metric.h"
-#include "kit/system_graph.h"
+#include "parts/kit/metric.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery {
 

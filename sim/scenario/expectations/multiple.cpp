@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "text/words.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "text/quoted.h"
+#include "base/text/quoted.h"
 
 namespace orrery {
 

@@ -5,11 +5,16 @@
 
 #include <fmt/format.h>
 
-#include "core/life_cycle.h"
-#include "core/statistic.h"
-#include "core/value_text.h"
-#include "faults/fault_times.h"
-#include "kit/metric.h"
+#include "base/core/life_cycle.h"
+#include "base/core/statistic.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
+#include "engine/faults/fault_times.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/kit/metric.h"
+#include "parts/metrics/data_report.h"
+#include "parts/metrics/fault_delays.h"
+#include "parts/metrics/link_metrics.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/expectations/condition_words.h"
@@ -18,11 +23,6 @@
 #include "scenario/expectations/warm_up.h"
 #include "scenario/language/everyday_names.h"
 #include "scenario/language/stored_settings.h"
-#include "services/deployment/deployment_events.h"
-#include "services/metrics/data_report.h"
-#include "services/metrics/fault_delays.h"
-#include "services/metrics/link_metrics.h"
-#include "text/quoted.h"
 
 namespace orrery {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 #include "scenario/language/references.h"
 #include "scenario/scenario.h"
 

@@ -4,16 +4,16 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
+#include "parts/metrics/data_report.h"
+#include "parts/metrics/fault_delays.h"
+#include "parts/metrics/link_metrics.h"
+#include "parts/metrics/load_metrics.h"
+#include "parts/metrics/recovery_metric.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/expectations/measure_words.h"
-#include "services/metrics/data_report.h"
-#include "services/metrics/fault_delays.h"
-#include "services/metrics/link_metrics.h"
-#include "services/metrics/load_metrics.h"
-#include "services/metrics/recovery_metric.h"
-#include "text/quoted.h"
 
 namespace orrery {
 namespace {

@@ -1,7 +1,7 @@
 // What came of a run, in a sentence with figures: `result:`.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 #include "scenario/expectations/read_expectations.h"
 
 namespace orrery {

@@ -1,8 +1,8 @@
 // Which metrics exclude a scenario's `warm_up` when they name no period.
 #pragma once
 
-#include "core/time.h"
-#include "kit/metric.h"
+#include "base/core/time.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

@@ -7,7 +7,7 @@
 
 #include <tl/expected.hpp>
 
-#include "faults/fault_times.h"
+#include "engine/faults/fault_times.h"
 #include "scenario/scenario.h"
 
 namespace orrery {

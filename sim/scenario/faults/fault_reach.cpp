@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "services/deployment/deployment_settings.h"
+#include "parts/deployment/deployment_settings.h"
 
 namespace orrery {
 

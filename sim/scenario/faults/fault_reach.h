@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "faults/fault.h"
+#include "engine/faults/fault.h"
 #include "scenario/scenario.h"
 
 namespace orrery {

@@ -5,14 +5,14 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/coordination/config_settings.h"
+#include "parts/deployment/deployment_settings.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/fault_reach.h"
 #include "scenario/faults/read_configuration.h"
 #include "scenario/faults/read_version.h"
-#include "services/coordination/config_settings.h"
-#include "services/deployment/deployment_settings.h"
 
 namespace orrery {
 namespace {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "faults/fault.h"
+#include "engine/faults/fault.h"
 #include "scenario/language/references.h"
 #include "scenario/system/system.h"
 

@@ -5,12 +5,12 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "input/data_files.h"
-#include "kit/system_graph.h"
+#include "base/core/value_text.h"
+#include "base/input/data_files.h"
+#include "parts/calls/policies.h"
+#include "parts/kit/system_graph.h"
 #include "scenario/checks/check_links.h"
 #include "scenario/system/host_settings.h"
-#include "services/calls/policies.h"
 
 namespace orrery {
 namespace {

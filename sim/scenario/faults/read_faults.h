@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "faults/fault.h"
-#include "faults/nemesis.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/nemesis.h"
 #include "scenario/language/references.h"
 #include "scenario/system/system.h"
 

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
-#include "faults/nemesis_reach.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "engine/faults/nemesis_reach.h"
 #include "scenario/system/system.h"
 
 namespace orrery {

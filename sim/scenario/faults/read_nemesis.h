@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "faults/nemesis.h"
+#include "engine/faults/nemesis.h"
 #include "scenario/language/references.h"
 
 namespace orrery {

@@ -5,12 +5,12 @@
 
 #include <fmt/format.h>
 
-#include "faults/rollout_control.h"
+#include "engine/faults/rollout_control.h"
+#include "parts/deployment/rollout_settings.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/read_configuration.h"
 #include "scenario/language/manifest_fragment.h"
 #include "scenario/language/settings.h"
-#include "services/deployment/rollout_settings.h"
 
 namespace orrery {
 namespace {

@@ -1,7 +1,7 @@
 // The key `set` of a rolling update.
 #pragma once
 
-#include "faults/fault.h"
+#include "engine/faults/fault.h"
 #include "scenario/system/system.h"
 
 namespace orrery {

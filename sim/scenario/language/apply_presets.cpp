@@ -6,15 +6,15 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
+#include "base/text/words.h"
+#include "parts/calls/policies.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/path_spelling.h"
 #include "scenario/language/product_sections.h"
 #include "scenario/language/stored_settings.h"
-#include "services/calls/policies.h"
-#include "text/ascii.h"
-#include "text/words.h"
 
 namespace orrery {
 

@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
+#include "base/text/words.h"
+#include "parts/calls/policies.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/manifest_fragment.h"
 #include "scenario/language/settings.h"
 #include "scenario/system/system.h"
-#include "services/calls/policies.h"
-#include "text/words.h"
 
 namespace orrery {
 

@@ -6,14 +6,14 @@
 
 #include <fmt/format.h>
 
-#include "core/statistic.h"
+#include "base/core/statistic.h"
+#include "base/text/words.h"
+#include "parts/calls/policies.h"
 #include "patterns/presets.h"
 #include "patterns/registry.h"
 #include "scenario/diagnostics.h"
 #include "scenario/migration/old_names.h"
 #include "scenario/system/system.h"
-#include "services/calls/policies.h"
-#include "text/words.h"
 
 namespace orrery {
 

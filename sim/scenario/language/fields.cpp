@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "input/data_files.h"
+#include "base/core/value_text.h"
+#include "base/input/data_files.h"
 #include "patterns/registry.h"
 #include "scenario/language/everyday_names.h"
 #include "scenario/language/manifest_names.h"

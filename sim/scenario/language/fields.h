@@ -8,8 +8,8 @@
 #include <variant>
 #include <vector>
 
-#include "core/parameters.h"
-#include "input/input_report.h"
+#include "base/core/parameters.h"
+#include "base/input/input_report.h"
 #include "scenario/diagnostics.h"
 #include "scenario/document/yaml_tree.h"
 #include "scenario/language/language.h"

@@ -1,6 +1,6 @@
 #include "scenario/language/language.h"
 
-#include "services/clients/keys.h"
+#include "parts/clients/keys.h"
 
 namespace orrery::language {
 namespace {

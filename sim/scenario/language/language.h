@@ -7,7 +7,7 @@
 #include <span>
 #include <string_view>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery::language {
 

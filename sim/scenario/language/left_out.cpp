@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/stored_settings.h"

@@ -8,13 +8,13 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
+#include "parts/deployment/deployment_settings.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/manifest_actions.h"
 #include "scenario/language/manifest_notes.h"
 #include "scenario/language/manifest_scaling.h"
-#include "services/deployment/deployment_settings.h"
-#include "text/words.h"
 
 namespace orrery {
 namespace {

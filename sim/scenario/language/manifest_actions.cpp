@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
+#include "parts/deployment/deployment_settings.h"
 #include "scenario/document/yaml_nodes.h"
-#include "services/deployment/deployment_settings.h"
-#include "text/words.h"
 
 namespace orrery {
 namespace {

@@ -9,13 +9,13 @@
 #include <set>
 #include <span>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
+#include "parts/deployment/deployment_settings.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/left_out.h"
 #include "scenario/language/manifest_notes.h"
-#include "services/deployment/deployment_settings.h"
-#include "text/words.h"
 
 namespace orrery {
 namespace {

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "base/text/words.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/manifest_notes.h"
 #include "scenario/language/settings.h"
 #include "scenario/language/stored_settings.h"
-#include "text/words.h"
 
 namespace orrery {
 namespace {

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
+#include "base/text/words.h"
+#include "parts/deployment/deployment_settings.h"
 #include "patterns/presets.h"
-#include "services/deployment/deployment_settings.h"
-#include "text/ascii.h"
-#include "text/words.h"
 
 namespace orrery {
 namespace {

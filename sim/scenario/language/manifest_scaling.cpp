@@ -6,11 +6,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
+#include "parts/deployment/deployment_settings.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/manifest_actions.h"
-#include "services/deployment/deployment_settings.h"
-#include "text/words.h"
 
 namespace orrery {
 namespace {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <map>
 
-#include "core/check.h"
+#include "base/core/check.h"
+#include "base/text/words.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/words.h"
 
 namespace orrery {
 namespace {

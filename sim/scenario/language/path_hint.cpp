@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/read_faults.h"
 #include "scenario/language/settings.h"
-#include "text/quoted.h"
 
 namespace orrery {
 

@@ -5,11 +5,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
+#include "base/text/words.h"
+#include "parts/deployment/deployment_settings.h"
 #include "scenario/document/yaml_edit.h"
-#include "services/deployment/deployment_settings.h"
-#include "text/quoted.h"
-#include "text/words.h"
 
 namespace orrery {
 

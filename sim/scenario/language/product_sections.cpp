@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/calls/policies.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/stored_settings.h"
-#include "services/calls/policies.h"
 
 namespace orrery {
 

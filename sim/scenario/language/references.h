@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "faults/fault.h"
-#include "kit/node_kind.h"
+#include "engine/faults/fault.h"
+#include "parts/kit/node_kind.h"
 #include "scenario/language/fields.h"
 
 namespace orrery {

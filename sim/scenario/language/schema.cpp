@@ -6,14 +6,17 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "core/check.h"
-#include "core/form.h"
-#include "core/labels.h"
-#include "core/statistic.h"
-#include "core/value_text.h"
-#include "faults/fault.h"
-#include "faults/nemesis.h"
-#include "kit/metric.h"
+#include "base/core/check.h"
+#include "base/core/form.h"
+#include "base/core/labels.h"
+#include "base/core/statistic.h"
+#include "base/core/value_text.h"
+#include "base/text/json.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/nemesis.h"
+#include "parts/calls/policies.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/kit/metric.h"
 #include "patterns/presets.h"
 #include "patterns/registry.h"
 #include "scenario/language/call_defaults.h"
@@ -23,9 +26,6 @@
 #include "scenario/language/manifest_names.h"
 #include "scenario/system/derived_settings.h"
 #include "scenario/system/regions.h"
-#include "services/calls/policies.h"
-#include "services/deployment/deployment_settings.h"
-#include "text/json.h"
 
 namespace orrery {
 namespace {

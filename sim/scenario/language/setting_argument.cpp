@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "core/form.h"
-#include "core/value_text.h"
-#include "core/value_words.h"
+#include "base/core/form.h"
+#include "base/core/value_text.h"
+#include "base/core/value_words.h"
 #include "scenario/diagnostics.h"
 
 namespace orrery {

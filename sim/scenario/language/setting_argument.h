@@ -6,7 +6,7 @@
 
 #include <tl/expected.hpp>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery {
 

@@ -7,9 +7,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
-#include "faults/fault.h"
-#include "faults/nemesis.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/nemesis.h"
+#include "parts/calls/policies.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/read_faults.h"
@@ -20,8 +22,6 @@
 #include "scenario/language/manifest_names.h"
 #include "scenario/language/product_sections.h"
 #include "scenario/language/setting_argument.h"
-#include "services/calls/policies.h"
-#include "text/quoted.h"
 
 namespace orrery {
 namespace {

@@ -10,7 +10,7 @@
 
 #include <tl/expected.hpp>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 #include "scenario/document/yaml_tree.h"
 #include "scenario/language/path_spelling.h"
 

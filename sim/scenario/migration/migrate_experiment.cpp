@@ -1,13 +1,13 @@
 #include <algorithm>
 #include <set>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
+#include "base/text/words.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/migration/other_files.h"
 #include "scenario/migration/scenario_step.h"
-#include "text/ascii.h"
-#include "text/words.h"
 
 namespace orrery::migration {
 

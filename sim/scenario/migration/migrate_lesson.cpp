@@ -2,11 +2,11 @@
 #include <map>
 #include <set>
 
+#include "base/text/ascii.h"
+#include "base/text/quoted.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/migration/other_files.h"
 #include "scenario/migration/scenario_step.h"
-#include "text/ascii.h"
-#include "text/quoted.h"
 
 namespace orrery::migration {
 

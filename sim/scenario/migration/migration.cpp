@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "base/text/ascii.h"
+#include "base/text/quoted.h"
+#include "base/text/words.h"
 #include "scenario/accepted_harm.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/migration/migration.h"
-#include "text/ascii.h"
-#include "text/quoted.h"
-#include "text/words.h"
 
 namespace orrery::migration {
 

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/metrics/fault_delays.h"
 #include "patterns/registry.h"
-#include "services/metrics/fault_delays.h"
 
 namespace orrery::migration {
 

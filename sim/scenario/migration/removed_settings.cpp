@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "base/text/words.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/words.h"
 
 namespace orrery::migration {
 

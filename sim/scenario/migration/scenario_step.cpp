@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kit/metric_guards.h"
+#include "base/text/quoted.h"
+#include "parts/kit/metric_guards.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/migration/removed_settings.h"
-#include "text/quoted.h"
 
 namespace orrery::migration {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text/replace.h"
+#include "base/text/words.h"
 #include "scenario/migration/old_names.h"
-#include "text/replace.h"
-#include "text/words.h"
 
 namespace orrery::migration {
 

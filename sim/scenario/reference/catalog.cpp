@@ -1,26 +1,26 @@
-#include "reference/catalog.h"
+#include "scenario/reference/catalog.h"
 
 #include <map>
 
 #include <fmt/format.h>
 
-#include "core/life_cycle.h"
-#include "core/statistic.h"
-#include "faults/nemesis.h"
+#include "base/core/life_cycle.h"
+#include "base/core/statistic.h"
+#include "base/text/ascii.h"
+#include "base/text/words.h"
+#include "engine/faults/nemesis.h"
+#include "parts/calls/policies.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/server/starting_state.h"
 #include "patterns/presets.h"
 #include "patterns/registry.h"
-#include "reference/glossary.h"
-#include "reference/help_text.h"
-#include "reference/invariants.h"
-#include "reference/words.h"
 #include "scenario/language/manifest_names.h"
 #include "scenario/language/short_forms.h"
-#include "services/calls/policies.h"
-#include "services/deployment/deployment_events.h"
-#include "services/deployment/deployment_settings.h"
-#include "services/server/starting_state.h"
-#include "text/ascii.h"
-#include "text/words.h"
+#include "scenario/reference/glossary.h"
+#include "scenario/reference/help_text.h"
+#include "scenario/reference/invariants.h"
+#include "scenario/reference/words.h"
 
 namespace orrery::reference {
 
@@ -75,7 +75,7 @@ class CatalogBuilder {
   }
 
   void add_glossary() {
-    Reporter reporter;  // tests/reference checks that the compiled-in files have no errors
+    Reporter reporter;  // tests/scenario/reference checks that the compiled-in files have no errors
     std::multimap<std::string, Entry> alphabetical;
     for (const GlossaryFile& file : glossary_files())
       for (const Entry& entry : read_glossary(file, reporter)) alphabetical.emplace(compact(entry.name), entry);

@@ -4,10 +4,10 @@
 #include <string_view>
 #include <vector>
 
-#include "core/form.h"
-#include "kit/node_kind.h"
-#include "reference/entry.h"
+#include "base/core/form.h"
+#include "parts/kit/node_kind.h"
 #include "scenario/library.h"
+#include "scenario/reference/entry.h"
 
 namespace orrery::reference {
 

@@ -1,8 +1,8 @@
-#include "reference/check_terms.h"
+#include "scenario/reference/check_terms.h"
 
-#include "reference/catalog.h"
-#include "reference/lookup.h"
 #include "scenario/document/yaml_tree.h"
+#include "scenario/reference/catalog.h"
+#include "scenario/reference/lookup.h"
 
 namespace orrery::reference {
 

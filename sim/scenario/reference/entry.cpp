@@ -1,4 +1,4 @@
-#include "reference/entry.h"
+#include "scenario/reference/entry.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "reference/glossary.h"
+#include "scenario/reference/glossary.h"
 
 #include "scenario/document/yaml_tree.h"
 

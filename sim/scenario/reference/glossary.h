@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "reference/entry.h"
 #include "scenario/diagnostics.h"
+#include "scenario/reference/entry.h"
 
 namespace orrery::reference {
 

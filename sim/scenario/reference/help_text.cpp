@@ -1,11 +1,11 @@
-#include "reference/help_text.h"
+#include "scenario/reference/help_text.h"
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/form.h"
-#include "core/statistic.h"
-#include "reference/entry.h"
+#include "base/core/check.h"
+#include "base/core/form.h"
+#include "base/core/statistic.h"
+#include "scenario/reference/entry.h"
 #include "scenario/system/derived_settings.h"
 
 namespace orrery::reference {

@@ -4,9 +4,9 @@
 #include <string>
 #include <string_view>
 
-#include "core/parameters.h"
-#include "faults/fault.h"
-#include "kit/metric.h"
+#include "base/core/parameters.h"
+#include "engine/faults/fault.h"
+#include "parts/kit/metric.h"
 #include "scenario/language/language.h"
 
 namespace orrery::reference {
@@ -20,7 +20,7 @@ std::string_view section_role(const language::Section& section);
 std::string_view duration_help(const FaultVerb& fault);
 // "a duration"
 std::string_view unit_help(MetricUnit unit);
-// A narration phrase (kit/phrase_text.h) with placeholders: "has (joined | left) the ring, which has N nodes".
+// A narration phrase (parts/kit/phrase_text.h) with placeholders: "has (joined | left) the ring, which has N nodes".
 std::string phrase_outline(std::string_view phrase);
 
 }  // namespace orrery::reference

@@ -1,10 +1,10 @@
-#include "reference/invariants.h"
+#include "scenario/reference/invariants.h"
 
-#include "kit/nothing_lost.h"
-#include "kit/program_report.h"
+#include "parts/calls/policies.h"
+#include "parts/kit/nothing_lost.h"
+#include "parts/kit/program_report.h"
 #include "patterns/registry.h"
 #include "scenario/checks/group_checks.h"
-#include "services/calls/policies.h"
 
 namespace orrery::reference {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "reference/entry.h"
+#include "scenario/reference/entry.h"
 
 namespace orrery::reference {
 

@@ -1,15 +1,15 @@
-#include "reference/lookup.h"
+#include "scenario/reference/lookup.h"
 
 #include <array>
 #include <map>
 
 #include <fmt/format.h>
 
-#include "core/statistic.h"
+#include "base/core/statistic.h"
 #include "patterns/presets.h"
 #include "patterns/registry.h"
-#include "reference/catalog.h"
-#include "reference/words.h"
+#include "scenario/reference/catalog.h"
+#include "scenario/reference/words.h"
 
 namespace orrery::reference {
 

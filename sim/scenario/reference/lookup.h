@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "reference/entry.h"
+#include "scenario/reference/entry.h"
 
 namespace orrery::reference {
 

@@ -1,4 +1,4 @@
-#include "reference/preset_tables.h"
+#include "scenario/reference/preset_tables.h"
 
 #include <algorithm>
 #include <ranges>
@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "base/text/words.h"
 #include "scenario/language/apply_presets.h"
-#include "text/words.h"
 
 namespace orrery::reference {
 

@@ -1,15 +1,15 @@
-#include "reference/search.h"
+#include "scenario/reference/search.h"
 
 #include <cmath>
 #include <map>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "reference/catalog.h"
-#include "reference/lookup.h"
-#include "reference/shelves.h"
-#include "reference/words.h"
+#include "base/core/value_text.h"
+#include "scenario/reference/catalog.h"
+#include "scenario/reference/lookup.h"
+#include "scenario/reference/shelves.h"
+#include "scenario/reference/words.h"
 
 namespace orrery::reference {
 

@@ -1,6 +1,6 @@
-#include "reference/shelves.h"
+#include "scenario/reference/shelves.h"
 
-#include "reference/catalog.h"
+#include "scenario/reference/catalog.h"
 
 namespace orrery::reference {
 namespace {

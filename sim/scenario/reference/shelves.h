@@ -2,7 +2,7 @@
 #pragma once
 
 #include "patterns/registry.h"
-#include "reference/entry.h"
+#include "scenario/reference/entry.h"
 
 namespace orrery::reference {
 

@@ -1,4 +1,4 @@
-#include "reference/words.h"
+#include "scenario/reference/words.h"
 
 #include <algorithm>
 #include <sstream>

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/election/candidate_events.h"
 #include "patterns/registry.h"
-#include "services/election/candidate_events.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // A kind with an optional election has roles only in a group that sets it. Selectors, metrics and the nemesis see that.
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 #include "scenario/document/yaml_tree.h"
 
 namespace orrery {

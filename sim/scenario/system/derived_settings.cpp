@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "base/text/words.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/words.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 #include "scenario/document/yaml_tree.h"
 
 namespace orrery {

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "services/calls/policies/host_values.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "parts/calls/policies/host_values.h"
 
 namespace orrery {
 

@@ -6,12 +6,12 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "input/input_files.h"
-#include "input/platform_text.h"
+#include "base/core/value_text.h"
+#include "base/input/input_files.h"
+#include "base/input/platform_text.h"
+#include "base/text/text_encoding.h"
 #include "scenario/system/regions.h"
 #include "scenario/system/zones.h"
-#include "text/text_encoding.h"
 
 namespace orrery {
 namespace {

@@ -5,13 +5,13 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "parts/calls/policies.h"
 #include "patterns/registry.h"
 #include "scenario/system/derived_settings.h"
 #include "scenario/system/host_settings.h"
 #include "scenario/system/system.h"
-#include "services/calls/policies.h"
 
 namespace orrery {
 namespace {

@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "core/labels.h"
-#include "core/value_text.h"
-#include "kit/node_kind.h"
-#include "services/clients/keys.h"
+#include "base/core/labels.h"
+#include "base/core/value_text.h"
+#include "parts/clients/keys.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

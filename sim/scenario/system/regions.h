@@ -6,7 +6,7 @@
 #include <span>
 #include <string_view>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "parts/deployment/deployment_settings.h"
+#include "parts/deployment/rollout_settings.h"
 #include "patterns/size_limits.h"
 #include "scenario/checks/totals.h"
 #include "scenario/language/settings.h"
-#include "services/deployment/deployment_settings.h"
-#include "services/deployment/rollout_settings.h"
 
 namespace orrery {
 namespace {

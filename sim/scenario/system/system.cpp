@@ -5,9 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "core/labels.h"
-#include "core/value_text.h"
-#include "kit/metric_guards.h"
+#include "base/core/labels.h"
+#include "base/core/value_text.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/kit/metric_guards.h"
 #include "patterns/registry.h"
 #include "scenario/checks/check_links.h"
 #include "scenario/checks/check_recursion.h"
@@ -19,7 +20,6 @@
 #include "scenario/system/read_calls.h"
 #include "scenario/system/read_steps.h"
 #include "scenario/system/spares.h"
-#include "services/deployment/deployment_settings.h"
 
 namespace orrery {
 namespace {

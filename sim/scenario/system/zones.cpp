@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 namespace orrery {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/network_spec.h"
+#include "base/core/network_spec.h"
 #include "scenario/language/fields.h"
 #include "scenario/language/references.h"
 #include "scenario/scenario.h"

@@ -1,12 +1,12 @@
-#include "builder/blocks.h"
+#include "study/builder/blocks.h"
 
 #include <fmt/format.h>
 
+#include "base/text/ascii.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_writer.h"
-#include "text/ascii.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 namespace {
 
@@ -51,4 +51,4 @@ EditedText withBlock(const SystemBuilder& system, const Block& block, const Scen
   return added;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

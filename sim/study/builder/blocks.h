@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "builder/system_builder.h"
+#include "study/builder/system_builder.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 struct Block {
   enum class Type : std::uint8_t { group, pattern, starter, fault };
@@ -29,4 +29,4 @@ EditedText withBlock(const SystemBuilder& system, const Block& block, const Scen
 // Adds a group with the same settings and outgoing links, under a free name.
 EditedText withDuplicate(const SystemBuilder& system, const std::string& group);
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

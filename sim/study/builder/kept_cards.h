@@ -5,9 +5,9 @@
 #include <optional>
 #include <string>
 
-#include "editing/card_places.h"
+#include "view/actions/card_places.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 // By group, in shares of the stage.
 using CardAreas = std::map<std::string, scene::Rect>;
@@ -16,6 +16,6 @@ using CardAreas = std::map<std::string, scene::Rect>;
 // group gets the free place nearest to `wish`, and any other one a free place near the groups that it is linked with.
 // Nothing is added if both texts have the same groups and links.
 EditedText withCardsKept(const std::string& before, const std::string& edited, CardAreas shown,
-                         std::optional<Vec2> wish = {});
+                         std::optional<view::Vec2> wish = {});
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

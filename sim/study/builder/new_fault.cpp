@@ -1,16 +1,16 @@
-#include "builder/new_fault.h"
+#include "study/builder/new_fault.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "editing/branch_scenario.h"
-#include "presentation/claim/sampler.h"
+#include "base/core/value_text.h"
 #include "scenario/language/settings.h"
+#include "view/actions/branch_scenario.h"
+#include "view/claim/sampler.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 Instant roundedTime(Instant time, Duration span) {
   const auto step = std::max(1LL, std::llround(scene::round_up(static_cast<double>(span.nanoseconds()) / 100)));
@@ -22,7 +22,7 @@ EditedText withNewFault(const SystemBuilder& system, const std::string& fault, I
   std::string id;
   for (int number = 1; id.empty() || node_at_keys(system.root(), {"faults", id}) != nullptr; ++number)
     id = fmt::format("{}-{}", verb, number);
-  return withFault(system.text(), id, fmt::format("{{ at: {}, {} }}", duration_text(at.since_start()), fault));
+  return view::withFault(system.text(), id, fmt::format("{{ at: {}, {} }}", duration_text(at.since_start()), fault));
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

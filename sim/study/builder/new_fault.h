@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "builder/system_builder.h"
+#include "study/builder/system_builder.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 // The nearest round time, in steps of about a hundredth of the span.
 Instant roundedTime(Instant time, Duration span);
@@ -13,4 +13,4 @@ Instant roundedTime(Instant time, Duration span);
 // `fault` has no time: "crash: server-1, for: 2s".
 EditedText withNewFault(const SystemBuilder& system, const std::string& fault, Instant at);
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

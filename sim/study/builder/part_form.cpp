@@ -1,51 +1,51 @@
-#include "builder/part_form.h"
+#include "study/builder/part_form.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "editing/knob_values.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
+#include "base/text/replace.h"
+#include "parts/calls/policies.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/faults/read_faults.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/language.h"
 #include "scenario/language/settings.h"
-#include "services/calls/policies.h"
-#include "text/quoted.h"
-#include "text/replace.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 namespace {
 
 constexpr std::string_view kMainPolicies[] = {"timeout", "retry",       "retry.max_attempts",   "retry.backoff",
                                               "breaker", "breaker.per", "breaker.failure_rate", "breaker.wait_open"};
 
-void readValue(const YamlNode& root, const std::string& prefix, SettingField& field) {
+void readValue(const YamlNode& root, const std::string& prefix, editing::SettingField& field) {
   const std::string path = prefix + field.path;
   // A product's preset and `call_defaults` change the defaults.
   const auto setting = find_setting(root, path);
   if (setting && setting->parameter != nullptr) field.parameter.default_text = setting->parameter->default_text;
-  field.value = givenValue(root, path).value_or("");
+  field.value = editing::givenValue(root, path).value_or("");
   std::ranges::replace(field.value, '\n', ' ');
   field.value.erase(field.value.find_last_not_of(' ') + 1);
   if (field.parameter.type == ParameterType::section && (!field.value.empty() || (setting && setting->inherited)))
-    field.value = field.value == "none" ? "" : kSectionOn;
+    field.value = field.value == "none" ? "" : editing::kSectionOn;
 }
 
 // The main fields are the named ones, in that order, and then those that the scenario gives a value.
 void finishForm(PartForm& form, const YamlNode& root, std::span<const std::string_view> main) {
-  for (SettingField& field : form.fields) {
+  for (editing::SettingField& field : form.fields) {
     if (field.value.empty()) readValue(root, form.prefix, field);
     field.isMain = field.parameter.type != ParameterType::group_name &&
                    (!field.value.empty() || std::ranges::count(main, field.path) > 0);
   }
   // A section stays above its settings.
   const auto head = [](std::string_view path) { return path.substr(0, path.find('.')); };
-  std::ranges::stable_sort(form.fields, {}, [&](const SettingField& field) {
+  std::ranges::stable_sort(form.fields, {}, [&](const editing::SettingField& field) {
     return std::ranges::find(main, head(field.path), head) - main.begin();
   });
 }
@@ -53,10 +53,10 @@ void finishForm(PartForm& form, const YamlNode& root, std::span<const std::strin
 PartForm scenarioForm(const YamlNode& root) {
   PartForm form{"Scenario and network"};
   for (const std::string_view key : {"title", "story", "run_for", "warm_up"})
-    form.fields.push_back(fieldOf(language::scenario.find(key)->parameter));
+    form.fields.push_back(editing::fieldOf(language::scenario.find(key)->parameter));
   for (const language::Key& key : language::network.keys)
-    if (key.shape == language::Shape::value) form.fields.push_back(fieldOf(key.parameter, "network."));
-  for (const Parameter& policy : call_policies) form.fields.push_back(fieldOf(policy, "call_defaults."));
+    if (key.shape == language::Shape::value) form.fields.push_back(editing::fieldOf(key.parameter, "network."));
+  for (const Parameter& policy : call_policies) form.fields.push_back(editing::fieldOf(policy, "call_defaults."));
   constexpr std::string_view kMain[] = {"title", "run_for", "network.preset", "network.latency"};
   finishForm(form, root, kMain);
   return form;
@@ -67,22 +67,22 @@ void addHandlerFields(PartForm& form, const YamlNode& handles) {
   for (const YamlEntry& handler : handles.entries)
     for (const auto& [key, label] :
          {std::pair("service_time", "service time"), std::pair("error_rate", "error rate")}) {
-      SettingField& field = form.fields.emplace_back(
-          fieldOf(language::handler.find(key)->parameter, fmt::format("handles.{}.", path_key_text(handler.key))));
+      editing::SettingField& field = form.fields.emplace_back(editing::fieldOf(
+          language::handler.find(key)->parameter, fmt::format("handles.{}.", path_key_text(handler.key))));
       field.label = fmt::format("{} of {}", label, handler.key);
     }
 }
 
 PartForm groupForm(const YamlNode& root, const std::string& group) {
-  const NodeKind* kind = kindOfGroup(root, group);
+  const NodeKind* kind = editing::kindOfGroup(root, group);
   if (kind == nullptr) return {};
   PartForm form{group, std::string(kind->name), fmt::format("system.{}.", group)};
   form.fields.push_back({std::string(kNameField), {kNameField, ParameterType::name, "", "", kind->help}, group});
-  for (const Parameter& parameter : *kind->parameters) form.fields.push_back(fieldOf(parameter));
+  for (const Parameter& parameter : *kind->parameters) form.fields.push_back(editing::fieldOf(parameter));
   for (const language::Key& key : language::group.keys)
     if (key.name() != "kind" && key.name() != "left_out" && key.section == nullptr &&
         (key.name() != "count" || !kind->is_single))
-      form.fields.push_back(fieldOf(key.parameter));
+      form.fields.push_back(editing::fieldOf(key.parameter));
   if (const YamlNode* handles = yaml_at(root, {"system", group, "handles"}); handles != nullptr && has_steps(*kind))
     addHandlerFields(form, *handles);
   std::vector<std::string_view> main{kNameField, "count"};
@@ -97,11 +97,11 @@ PartForm linkForm(const YamlNode& root, const GroupLink& link) {
   PartForm form{link.text()};
   if (link.setting.empty()) {
     form.prefix = link.path() + ".";
-    for (const Parameter& policy : call_policies) form.fields.push_back(fieldOf(policy));
+    for (const Parameter& policy : call_policies) form.fields.push_back(editing::fieldOf(policy));
     finishForm(form, root, kMainPolicies);
   } else {
     form.prefix = fmt::format("system.{}.", link.from);
-    form.fields = {fieldOf(*kindOfGroup(root, link.from)->parameters->find(link.setting))};
+    form.fields = {editing::fieldOf(*editing::kindOfGroup(root, link.from)->parameters->find(link.setting))};
     form.fields.front().value = link.to;
   }
   return form;
@@ -116,14 +116,14 @@ PartForm faultForm(const YamlNode& root, const std::string& id) {
     const FaultVerb* verb = find_fault_verb(entry.key);
     if (verb == nullptr || !form.fields.empty()) continue;
     form.title = fmt::format("{} {}", verb->told.empty() ? entry.key + ":" : verb->told.text(), flow_text(entry.value));
-    form.fields.push_back(fieldOf({verb->name.text(), ParameterType::text, "", "", verb->help}));
+    form.fields.push_back(editing::fieldOf({verb->name.text(), ParameterType::text, "", "", verb->help}));
     main = {verb->name.text()};
     if (child(*fault, "during") == nullptr && child(*fault, "every") == nullptr) main.emplace_back("at");
     if (child(*fault, "during") == nullptr && verb->lasting) main.emplace_back("for");
-    for (const Parameter& option : *verb->options) form.fields.push_back(fieldOf(option));
+    for (const Parameter& option : *verb->options) form.fields.push_back(editing::fieldOf(option));
   }
   for (const language::Key& key : language::fault.keys)
-    if (key.name() != "id") form.fields.push_back(fieldOf(key.parameter));
+    if (key.name() != "id") form.fields.push_back(editing::fieldOf(key.parameter));
   finishForm(form, root, main);
   return form;
 }
@@ -134,7 +134,7 @@ PartForm expectationForm(const YamlNode& root, const std::string& position) {
   const YamlNode expectation = expectation_map(*written);
   PartForm form{.subtitle = "expectation"};
   for (const language::Key& key : language::expectation.keys) {
-    SettingField& field = form.fields.emplace_back(fieldOf(key.parameter));
+    editing::SettingField& field = form.fields.emplace_back(editing::fieldOf(key.parameter));
     if (const YamlNode* value = child(expectation, key.name())) field.value = flow_text(*value);
     field.isMain = !field.value.empty() || (key.name() == "during" && child(expectation, "metric") != nullptr);
     if (field.value.empty() || key.name() == "hint") continue;
@@ -147,7 +147,7 @@ PartForm expectationForm(const YamlNode& root, const std::string& position) {
       form.title += fmt::format(" {} {}", key.name(), value);
     std::ranges::replace(form.title, '_', ' ');
   }
-  std::ranges::stable_partition(form.fields, [](const SettingField& field) {
+  std::ranges::stable_partition(form.fields, [](const editing::SettingField& field) {
     return field.isMain && (field.path.starts_with("at_") || field.path == "is");
   });
   return form;
@@ -181,7 +181,7 @@ PartForm formOf(const YamlNode& root, const ScenarioPart& part) {
 
 bool hasLeader(const YamlNode& root, const std::string& group) {
   using enum StoreRole::Replication;
-  const NodeKind* kind = kindOfGroup(root, group);
+  const NodeKind* kind = editing::kindOfGroup(root, group);
   return kind != nullptr && kind->store &&
          (kind->store->replication == primary || kind->store->replication == consensus);
 }
@@ -189,23 +189,23 @@ bool hasLeader(const YamlNode& root, const std::string& group) {
 // The defaults of a breaker need 100 calls to trip and then wait a minute, which is longer than most runs. One failing
 // instance of several would not trip a breaker that they share.
 std::string startingSection(const YamlNode& root, const ScenarioPart& part, std::string_view path) {
-  if (part.type != ScenarioPart::Type::link || path != "breaker") return std::string(kSectionOn);
-  if (inherited_policy(root, part.link.path() + ".breaker")) return std::string(kSectionOn);
-  const bool isSingle = givenValue(root, fmt::format("system.{}.count", part.link.to)).value_or("1") == "1";
+  if (part.type != ScenarioPart::Type::link || path != "breaker") return std::string(editing::kSectionOn);
+  if (inherited_policy(root, part.link.path() + ".breaker")) return std::string(editing::kSectionOn);
+  const bool isSingle = editing::givenValue(root, fmt::format("system.{}.count", part.link.to)).value_or("1") == "1";
   return fmt::format("{{ {}window: {{ calls: 10 }}, wait_open: 1s, half_open_calls: 3 }}",
                      isSingle || hasLeader(root, part.link.to) ? "" : "per: endpoint, ");
 }
 
 std::vector<GroupLink> linksOf(const YamlNode& root, const std::string& group) {
   std::vector<GroupLink> found;
-  const NodeKind* kind = kindOfGroup(root, group);
+  const NodeKind* kind = editing::kindOfGroup(root, group);
   if (kind == nullptr) return found;
   if (const YamlNode* calls = yaml_at(root, {"system", group, "calls"}))
     for (const YamlEntry& call : calls->entries) found.push_back({group, {}, call.key});
   for (const Parameter& parameter : *kind->parameters) {
     if (parameter.type != ParameterType::group_name) continue;
     GroupLink link{group, std::string(parameter.path), {}};
-    link.to = givenValue(root, link.path()).value_or("none");
+    link.to = editing::givenValue(root, link.path()).value_or("none");
     if (link.to != "none") found.push_back(std::move(link));
   }
   return found;
@@ -216,7 +216,7 @@ std::vector<ScenarioPart> partsOf(const YamlNode& root) {
   std::vector<ScenarioPart> parts;
   if (const YamlNode* system = child(root, "system"))
     for (const YamlEntry& entry : system->entries) {
-      if (kindOfGroup(root, entry.key) != nullptr) parts.push_back({group, entry.key});
+      if (editing::kindOfGroup(root, entry.key) != nullptr) parts.push_back({group, entry.key});
       for (GroupLink& one : linksOf(root, entry.key)) parts.push_back({link, {}, std::move(one)});
     }
   const std::vector<const YamlNode*> faults = items_at(root, "faults"), expectations = items_at(root, "expect");
@@ -228,4 +228,4 @@ std::vector<ScenarioPart> partsOf(const YamlNode& root) {
   return parts;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "editing/setting_field.h"
 #include "scenario/document/yaml_edit.h"
+#include "scenario/editing/setting_field.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 struct GroupLink {
   std::string from;
@@ -30,8 +30,8 @@ struct ScenarioPart {
 
 struct PartForm {
   std::string title = {}, subtitle = {};
-  std::string prefix = {};                // of the fields' paths as settings: "system.web."
-  std::vector<SettingField> fields = {};  // the main ones first; none if the scenario has no such part
+  std::string prefix = {};                         // of the fields' paths as settings: "system.web."
+  std::vector<editing::SettingField> fields = {};  // the main ones first; none if the scenario has no such part
 };
 
 // The path of the field that renames a group.
@@ -48,4 +48,4 @@ std::vector<GroupLink> linksOf(const YamlNode& root, const std::string& group);
 // Each group followed by its links, then the faults, the expectations and the scenario itself.
 std::vector<ScenarioPart> partsOf(const YamlNode& root);
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -1,14 +1,14 @@
-#include "builder/pattern_blocks.h"
+#include "study/builder/pattern_blocks.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "analysis/moves/catalogue.h"
-#include "builder/redesigns.h"
 #include "patterns/registry.h"
+#include "study/builder/redesigns.h"
+#include "study/moves/catalogue.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 namespace {
 
@@ -164,4 +164,4 @@ PatternChoices choicesFor(const SystemBuilder& system, const Block& pattern) {
                   other.empty() ? "" : fmt::format(" See also “{}” under “All patterns”.", redesignOf(other).name)));
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -4,10 +4,10 @@
 #include <functional>
 #include <optional>
 
-#include "builder/blocks.h"
-#include "kit/pattern.h"
+#include "parts/kit/pattern.h"
+#include "study/builder/blocks.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 // Those that have a tile.
 std::vector<Block> mainPatternBlocks();
@@ -33,4 +33,4 @@ using PatternChoices = tl::expected<std::vector<PatternChoice>, std::string>;
 
 PatternChoices choicesFor(const SystemBuilder& system, const Block& pattern);
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -1,17 +1,17 @@
-#include "builder/placements.h"
+#include "study/builder/placements.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "analysis/moves/catalogue.h"
-#include "builder/new_fault.h"
-#include "core/value_text.h"
-#include "editing/breaks.h"
+#include "base/core/value_text.h"
 #include "patterns/registry.h"
 #include "scenario/idle_removal.h"
+#include "study/builder/new_fault.h"
+#include "study/moves/catalogue.h"
+#include "view/actions/breaks.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 namespace {
 
@@ -91,15 +91,15 @@ std::vector<std::pair<std::string, std::string>> faultTargetsIn(const GroupSpec&
 PatternChoices placementsOfFault(const SystemBuilder& system, const Block& block, Instant shown) {
   const auto scenario = load_scenario_text(system.source(), {system.variant(), {}});
   if (!scenario) return tl::unexpected(std::string("Complete the system first: a fault needs a run."));
-  const Duration run = scenario->run_for, lasts = whileOf(run);
+  const Duration run = scenario->run_for, lasts = view::whileOf(run);
   const Instant at =
       roundedTime(std::clamp(shown - lasts / 2, Instant::at(lasts / 2), Instant::at(run - lasts - lasts / 2)), run);
   std::vector<PatternChoice> choices;
-  const auto offer = [&](const std::vector<Break>& breaks, const std::string& group, const std::string& target,
+  const auto offer = [&](const std::vector<view::Break>& breaks, const std::string& group, const std::string& target,
                          const std::string& node) {
-    for (const Break& one : breaks) {
+    for (const view::Break& one : breaks) {
       if (!one.faults.front().starts_with(fmt::format("{}:", block.source))) continue;
-      const Break lasting = lastingFor(one, lasts);
+      const view::Break lasting = view::lastingFor(one, lasts);
       const auto add = [fault = lasting.faults.front(), at](const SystemBuilder& to) {
         return withNewFault(to, fault, at);
       };
@@ -116,9 +116,9 @@ PatternChoices placementsOfFault(const SystemBuilder& system, const Block& block
   const SystemGraph& graph = system_of(scenario->groups.front().values);
   for (const Group& group : scenario->groups) {
     for (const auto& [selector, words] : faultTargetsIn(*graph.find(group.name)))
-      offer(breaksOfKind(group.kind, words, selector), group.name, {}, selector == group.name ? "" : selector);
+      offer(view::breaksOfKind(group.kind, words, selector), group.name, {}, selector == group.name ? "" : selector);
     for (const GroupLink& link : linksOf(system.root(), group.name))
-      offer(breaksOfLink(group.name, link.target()), group.name, link.target(), {});
+      offer(view::breaksOfLink(group.name, link.target()), group.name, link.target(), {});
   }
   if (choices.empty()) return tl::unexpected(fmt::format("“{}” fits no card or line of this system.", block.label));
   return choices;
@@ -162,4 +162,4 @@ EditedText withPartTakenOut(const SystemBuilder& system, const ScenarioPart& par
   return system.newError(without_idle_settings(system.with(*text).source()).text).empty() ? text : system.without(part);
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

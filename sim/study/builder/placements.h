@@ -1,9 +1,9 @@
 // The places where a block or a connection fits, and the edit for each. Groups and faults are offered like patterns.
 #pragma once
 
-#include "builder/pattern_blocks.h"
+#include "study/builder/pattern_blocks.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 // A choice without a group is for the free stage. A fault is in force at about the time `shown`.
 PatternChoices placementsOf(const SystemBuilder& system, const Block& block, Instant shown = {});
@@ -12,4 +12,4 @@ PatternChoices connectionsFrom(const SystemBuilder& system, const std::string& g
 // Removes the part. If it is a group with a single call, its callers call that target instead, where this is valid.
 EditedText withPartTakenOut(const SystemBuilder& system, const ScenarioPart& part);
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

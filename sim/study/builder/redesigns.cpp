@@ -1,13 +1,13 @@
-#include "builder/redesigns.h"
+#include "study/builder/redesigns.h"
 
-#include "builder/references.h"
-#include "editing/knob_values.h"
+#include "base/text/quoted.h"
+#include "base/text/replace.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
-#include "text/quoted.h"
-#include "text/replace.h"
+#include "scenario/editing/knob_values.h"
+#include "study/builder/references.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 std::span<const Redesign> redesigns() {
   static constexpr Redesign kAll[] = {{.id = "event-sourcing",
@@ -70,11 +70,11 @@ EditedText withRedesign(const SystemBuilder& system, const Redesign& redesign, c
   for (const std::string& group : system.groups()) {
     if (!text || system.newError(*text).empty()) break;
     const EditedText mixed =
-        withSetting(*text, system.variant(), "system." + group + ".mix", std::string(redesign.mix));
+        editing::withSetting(*text, system.variant(), "system." + group + ".mix", std::string(redesign.mix));
     if (mixed && system.with(*mixed).errors().size() < system.with(*text).errors().size()) text = mixed;
   }
   if (const std::string error = text ? system.newError(*text) : ""; !error.empty()) return tl::unexpected(error);
   return text;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -5,9 +5,9 @@
 #include <span>
 #include <string_view>
 
-#include "builder/system_builder.h"
+#include "study/builder/system_builder.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 struct Redesign {
   std::string_view id, name;
@@ -24,4 +24,4 @@ std::span<const Redesign> redesigns();
 // Fails if it would add an error to the scenario.
 EditedText withRedesign(const SystemBuilder& system, const Redesign& redesign, const GroupLink& call);
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

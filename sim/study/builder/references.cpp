@@ -1,21 +1,21 @@
-#include "builder/references.h"
+#include "study/builder/references.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "editing/knob_values.h"
+#include "base/text/quoted.h"
+#include "base/text/replace.h"
+#include "base/text/words.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/faults/read_faults.h"
-#include "text/quoted.h"
-#include "text/replace.h"
-#include "text/words.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 namespace {
 
@@ -143,7 +143,7 @@ class MentionFinder {
   bool namesGroupInSystem() const {
     if (path_[2] == "handles")
       return path_.back() == "call" || isOneOf(path_[path_.size() - 2], {"steps", "parallel", "one_of"});
-    const NodeKind* kind = kindOfGroup(root_, path_[1]);
+    const NodeKind* kind = editing::kindOfGroup(root_, path_[1]);
     const Parameter* setting =
         kind != nullptr ? kind->parameters->find(fmt::format("{}", fmt::join(path_.begin() + 2, path_.end(), ".")))
                         : nullptr;
@@ -205,7 +205,7 @@ std::vector<YamlPath> defaultMentions(const YamlNode& root, const std::string& n
   std::vector<YamlPath> found;
   if (const YamlNode* system = yaml_at(root, {"system"}); system != nullptr && name != "none")
     for (const YamlEntry& group : system->entries)
-      if (const NodeKind* kind = kindOfGroup(root, group.key))
+      if (const NodeKind* kind = editing::kindOfGroup(root, group.key))
         for (const Parameter& setting : *kind->parameters)
           if (const YamlPath path{"system", group.key, std::string(setting.path)};
               setting.type == ParameterType::group_name && setting.default_text == name &&
@@ -282,4 +282,4 @@ EditedText withoutItem(const std::string& text, YamlPath path) {
   return without_yaml_key(text, path);
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -6,7 +6,7 @@
 
 #include "scenario/document/yaml_edit.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 // Some settings are free text that may name a group, such as a route. With `countErrors`, each of these is changed too
 // if that makes the errors fewer.
@@ -21,4 +21,4 @@ EditedText withoutFault(const std::string& text, const std::string& id);
 // The last item of a list takes the list's key with it.
 EditedText withoutItem(const std::string& text, YamlPath path);
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -1,24 +1,24 @@
-#include "builder/system_builder.h"
+#include "study/builder/system_builder.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
-#include "builder/references.h"
-#include "core/value_text.h"
-#include "editing/knob_values.h"
-#include "input/data_files.h"
+#include "base/core/value_text.h"
+#include "base/input/data_files.h"
+#include "base/text/quoted.h"
+#include "base/text/replace.h"
 #include "patterns/registry.h"
 #include "scenario/checks/check_links.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/language/call_defaults.h"
-#include "text/quoted.h"
-#include "text/replace.h"
+#include "study/builder/references.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 namespace {
 
@@ -36,7 +36,8 @@ bool mentions(const std::string& error, std::string_view name) {
 }
 
 // An expectation in words stays in words, unless only a map can express the result.
-EditedText withExpectationKey(const std::string& text, const std::string& position, const SettingChange& change) {
+EditedText withExpectationKey(const std::string& text, const std::string& position,
+                              const editing::SettingChange& change) {
   const YamlPath item{"expect", position}, path{"expect", position, change.path};
   const auto itemOf = [&](const std::string& source) {
     const YamlNode root = parse_map(source).value_or(empty_map());
@@ -60,7 +61,7 @@ EditedText withExpectationKey(const std::string& text, const std::string& positi
 SystemBuilder::SystemBuilder(ScenarioText source, std::string variant)
     : source_(std::move(source)),
       variant_(std::move(variant)),
-      root_(treeOf(source_.text, variant_).value_or(empty_map())),
+      root_(editing::treeOf(source_.text, variant_).value_or(empty_map())),
       diagnostics_(diagnosticsOf(source_.text)),
       errors_(errorsOf(source_.text)) {}
 
@@ -101,7 +102,7 @@ std::vector<std::string> SystemBuilder::groups() const {
   return names;
 }
 
-const NodeKind* SystemBuilder::kindOf(const std::string& group) const { return kindOfGroup(root_, group); }
+const NodeKind* SystemBuilder::kindOf(const std::string& group) const { return editing::kindOfGroup(root_, group); }
 
 std::string SystemBuilder::freeName(const std::string& name) const {
   std::string free = name;
@@ -145,13 +146,13 @@ EditedText SystemBuilder::withSystemOf(std::string scenario) const {
 
 EditedText SystemBuilder::without(const ScenarioPart& part) const {
   using enum ScenarioPart::Type;
-  if (part.type == link) return gui::withSetting(source_.text, variant_, part.link.path(), {});
+  if (part.type == link) return editing::withSetting(source_.text, variant_, part.link.path(), {});
   if (part.type == fault) return withoutFault(source_.text, part.name);
   if (part.type == expectation) return withoutItem(source_.text, {"expect", part.name});
   EditedText text = withoutUsesOfGroup(source_.text, part.name);
   for (const std::string& other : groups()) {
     for (const GroupLink& one : linksOf(root_, other))
-      if (text && one.target() == part.name) text = gui::withSetting(*text, variant_, one.path(), {});
+      if (text && one.target() == part.name) text = editing::withSetting(*text, variant_, one.path(), {});
     if (text && text_at(*yaml_at(root_, {"system", other}), "beside") == part.name)
       text = without_yaml_key(*text, {"system", other, "beside"});
   }
@@ -163,7 +164,7 @@ GroupSpec SystemBuilder::specOf(const std::string& group) const {
   GroupSpec spec{group, kind, ParameterValues(*kind->parameters)};
   for (const Parameter& parameter : kind->parameters->own())
     if (parameter.type != ParameterType::section)
-      if (const auto value = givenValue(root_, fmt::format("system.{}.{}", group, parameter.path)))
+      if (const auto value = editing::givenValue(root_, fmt::format("system.{}.{}", group, parameter.path)))
         std::ignore = spec.values.set(parameter.path, *value, DataFiles(source_.directory));
   return spec;
 }
@@ -250,7 +251,7 @@ EditedText SystemBuilder::withLink(const GroupLink& link) const {
     for (const std::string& value : values) {
       EditedText text = source_.text;
       for (const GroupLink& one : attempt)
-        if (text) text = gui::withSetting(*text, variant_, one.path(), value);
+        if (text) text = editing::withSetting(*text, variant_, one.path(), value);
       if (!text) return text;
       std::string edited = completed(*std::move(text));
       const std::string error = objection(link, edited);
@@ -263,8 +264,9 @@ EditedText SystemBuilder::withLink(const GroupLink& link) const {
 EditedText SystemBuilder::withCallRedirected(const GroupLink& call, const std::string& group) const {
   EditedText edited = text();
   const std::string balance = call.path() + ".balance";
-  if (hasLeader(root_, group) != (givenValue(root_, balance) == "leader") && has_all_policies(*kindOf(call.from)))
-    edited = gui::withSetting(*edited, variant_, balance, hasLeader(root_, group) ? "leader" : "");
+  if (hasLeader(root_, group) != (editing::givenValue(root_, balance) == "leader") &&
+      has_all_policies(*kindOf(call.from)))
+    edited = editing::withSetting(*edited, variant_, balance, hasLeader(root_, group) ? "leader" : "");
   if (edited && group != call.to) edited = with_yaml_key(*edited, keys_from_path(call.path()), group);
   if (!edited) return edited;
   return completed(replaced_if(*edited, call.path(), GroupLink{call.from, {}, group}.path(),
@@ -279,8 +281,8 @@ std::string SystemBuilder::completed(std::string text) const {
         if (parameter.type != ParameterType::shares || !mentions(error, group) || !mentions(error, parameter.path))
           continue;
         const auto words = choice_words(parameter);
-        text = gui::withSetting(text, variant_, fmt::format("system.{}.{}", group, parameter.path),
-                                fmt::format("{{ {}: 50%, {}: 50% }}", words.at(0), words.at(1)))
+        text = editing::withSetting(text, variant_, fmt::format("system.{}.{}", group, parameter.path),
+                                    fmt::format("{{ {}: 50%, {}: 50% }}", words.at(0), words.at(1)))
                    .value_or(text);
       }
   return text;
@@ -296,7 +298,7 @@ std::string SystemBuilder::textOfGroups(const std::string& text, const GroupLink
     if (!wanted.insert(group).second) continue;
     for (const GroupLink& next : linksOf(root_, group)) open.push_back(next.target());
   }
-  YamlNode root = treeOf(text, variant_).value_or(empty_map());
+  YamlNode root = editing::treeOf(text, variant_).value_or(empty_map());
   std::erase_if(root.entries, [](const YamlEntry& entry) {
     return entry.key != "network" && entry.key != "system" && entry.key != "orrery" && entry.key != "title" &&
            entry.key != "run_for" && entry.key != kCallDefaults;
@@ -326,9 +328,9 @@ std::string SystemBuilder::objection(const GroupLink& link, const std::string& e
                        : error;
 }
 
-EditedText SystemBuilder::withSetting(const ScenarioPart& part, const SettingChange& change) const {
+EditedText SystemBuilder::withSetting(const ScenarioPart& part, const editing::SettingChange& change) const {
   const PartForm form = formOf(root_, part);
-  const auto field = std::ranges::find(form.fields, change.path, &SettingField::path);
+  const auto field = std::ranges::find(form.fields, change.path, &editing::SettingField::path);
   if (field == form.fields.end()) return tl::unexpected(fmt::format("there is no setting {}", in_quotes(change.path)));
   const auto entered = parse_map("value: " + change.yaml);
   const YamlNode* value = entered ? yaml_at(*entered, {"value"}) : nullptr;
@@ -342,12 +344,12 @@ EditedText SystemBuilder::withSetting(const ScenarioPart& part, const SettingCha
     return withGroupRenamed(source_.text, part.name, change.yaml,
                             [&](const std::string& text) { return errorsOf(text).size(); });
   }
-  std::string yaml = change.yaml == kSectionOn ? startingSection(root_, part, change.path) : change.yaml;
+  std::string yaml = change.yaml == editing::kSectionOn ? startingSection(root_, part, change.path) : change.yaml;
   const std::optional<YamlNode> inherited = inherited_policy(root_, form.prefix + change.path);
   if (yaml.empty() && inherited && inherited->is_map()) yaml = "none";
-  return gui::withSetting(source_.text, variant_, form.prefix + change.path, yaml).map([&](std::string text) {
+  return editing::withSetting(source_.text, variant_, form.prefix + change.path, yaml).map([&](std::string text) {
     return completed(std::move(text));
   });
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "builder/part_form.h"
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 #include "scenario/loader.h"
+#include "study/builder/part_form.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 class SystemBuilder {
  public:
@@ -52,7 +52,7 @@ class SystemBuilder {
   GroupSpec specOf(const std::string& group) const;
 
   // Fails on a value that its declaration does not allow.
-  EditedText withSetting(const ScenarioPart& part, const SettingChange& change) const;
+  EditedText withSetting(const ScenarioPart& part, const editing::SettingChange& change) const;
   // Also removes what refers to the part.
   EditedText without(const ScenarioPart& part) const;
 
@@ -77,4 +77,4 @@ class SystemBuilder {
   std::vector<std::string> errors_;
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

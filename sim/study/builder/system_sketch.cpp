@@ -1,16 +1,16 @@
-#include "builder/system_sketch.h"
+#include "study/builder/system_sketch.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "editing/knob_values.h"
-#include "presentation/run_scenario.h"
+#include "base/text/ascii.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/read_choices.h"
-#include "text/ascii.h"
+#include "view/run_scenario.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 namespace {
 
@@ -40,7 +40,7 @@ bool lacksLink(const SystemBuilder& system, const std::string& group) {
 }  // namespace
 
 picture::Diagram sketchOf(const SystemBuilder& system, scene::View view) {
-  LayoutInput layout;
+  view::LayoutInput layout;
   std::vector<scene::Card> cards;
   for (const std::string& group : system.groups()) {
     const NodeKind& kind = *system.kindOf(group);
@@ -48,9 +48,9 @@ picture::Diagram sketchOf(const SystemBuilder& system, scene::View view) {
     if (const YamlNode* given = yaml_at(system.root(), {"show", "places", group}))
       if (const auto place = read_card_place(given->text)) view.places[group] = *place;
     for (const GroupLink& link : linksOf(system.root(), group))
-      layout.links.push_back(linkOf(
+      layout.links.push_back(view::linkOf(
           group, link.target(), link.setting.empty() ? LinkType::calls : kind.parameters->find(link.setting)->link));
-    const std::string count = givenValue(system.root(), fmt::format("system.{}.count", group)).value_or("1");
+    const std::string count = editing::givenValue(system.root(), fmt::format("system.{}.count", group)).value_or("1");
     const scene::Text what{fmt::format("{}{} instance{}",
                                        group.starts_with(kind.name) ? "" : fmt::format("{}, ", kind.name), count,
                                        count == "1" ? "" : "s")};
@@ -86,4 +86,4 @@ std::string adviceFor(const SystemBuilder& system) {
   return "The system cannot run yet. " + reason + (reason.ends_with('?') ? "" : ".");
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

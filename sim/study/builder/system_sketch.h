@@ -3,10 +3,10 @@
 
 #include <string>
 
-#include "builder/system_builder.h"
-#include "presentation/scene/scene.h"
+#include "study/builder/system_builder.h"
+#include "view/scene/scene.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 // Each group is one node, in the order of SystemBuilder::groups().
 picture::Diagram sketchOf(const SystemBuilder& system, scene::View view);
@@ -15,4 +15,4 @@ std::string adviceFor(const SystemBuilder& system);
 // Its only error is that it has no group yet.
 bool isBlank(const SystemBuilder& system);
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -1,14 +1,14 @@
-#include "builder/tiles.h"
+#include "study/builder/tiles.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "analysis/moves/catalogue.h"
-#include "builder/pattern_blocks.h"
 #include "patterns/registry.h"
+#include "study/builder/pattern_blocks.h"
+#include "study/moves/catalogue.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 namespace {
 
@@ -102,4 +102,4 @@ const std::vector<TileShelf>& tileShelves() {
   return kShelves;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "builder/blocks.h"
+#include "study/builder/blocks.h"
 
-namespace orrery::gui {
+namespace orrery::builder {
 
 struct Tile {
   std::string id;       // "group/client", "pattern/timeout", "kind/raft"
@@ -24,4 +24,4 @@ struct TileShelf {
 // Those of the groups, the patterns and the faults.
 const std::vector<TileShelf>& tileShelves();
 
-}  // namespace orrery::gui
+}  // namespace orrery::builder

@@ -1,4 +1,4 @@
-#include "experiment/allowance.h"
+#include "study/experiment/allowance.h"
 
 #include <algorithm>
 #include <iterator>
@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "experiment/planning/measures.h"
 #include "run/bounds.h"
 #include "run/expectations.h"
+#include "study/experiment/planning/measures.h"
 
 namespace orrery::experiment {
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "experiment/experiment.h"
-#include "faults/fault_times.h"
+#include "engine/faults/fault_times.h"
 #include "run/harm_watch.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

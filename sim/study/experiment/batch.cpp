@@ -1,4 +1,4 @@
-#include "experiment/batch.h"
+#include "study/experiment/batch.h"
 
 #include <algorithm>
 #include <cmath>
@@ -8,10 +8,10 @@
 
 #include <fmt/format.h>
 
-#include "experiment/analysis/statistics.h"
-#include "experiment/program_inputs.h"
-#include "output/interrupt.h"
+#include "base/output/interrupt.h"
 #include "run/launch.h"
+#include "study/experiment/analysis/statistics.h"
+#include "study/experiment/program_inputs.h"
 
 namespace orrery::experiment {
 

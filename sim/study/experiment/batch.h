@@ -10,9 +10,9 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/experiment.h"
-#include "experiment/storage/store.h"
-#include "experiment/trial.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/storage/store.h"
+#include "study/experiment/trial.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/catalog.h"
+#include "study/experiment/catalog.h"
 
 #include <algorithm>
 #include <filesystem>

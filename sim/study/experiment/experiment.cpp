@@ -1,4 +1,4 @@
-#include "experiment/experiment.h"
+#include "study/experiment/experiment.h"
 
 #include <string_view>
 

@@ -11,13 +11,13 @@
 #include <utility>
 #include <vector>
 
-#include "experiment/inputs.h"
-#include "experiment/seeds.h"
-#include "experiment/tuning/tuning.h"
-#include "kit/histogram.h"
-#include "kit/metric.h"
+#include "parts/kit/histogram.h"
+#include "parts/kit/metric.h"
 #include "run/verdict.h"
 #include "scenario/scenario.h"
+#include "study/experiment/inputs.h"
+#include "study/experiment/seeds.h"
+#include "study/experiment/tuning/tuning.h"
 
 namespace orrery::experiment {
 
@@ -70,7 +70,7 @@ struct Dimension {
 struct Published {
   enum class Relation : std::uint8_t { equal, at_most, at_least };
   std::size_t level = 0, measure = 0;
-  std::string statistic;  // of the figures of all runs: a name of core/statistic.h
+  std::string statistic;  // of the figures of all runs: a name of base/core/statistic.h
   double value = 0;       // in the measure's base unit, as the tolerance
   double tolerance = 0;
   std::string because;  // why ours is further away, where it is

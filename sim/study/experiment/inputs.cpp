@@ -1,4 +1,4 @@
-#include "experiment/inputs.h"
+#include "study/experiment/inputs.h"
 
 #include <algorithm>
 #include <fstream>
@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "input/platform_profiles.h"
-#include "input/platform_text.h"
-#include "output/digest.h"
+#include "base/input/platform_profiles.h"
+#include "base/input/platform_text.h"
+#include "base/output/digest.h"
 
 namespace orrery::experiment {
 

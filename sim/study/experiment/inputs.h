@@ -13,8 +13,8 @@
 
 #include <tl/expected.hpp>
 
-#include "input/input_files.h"
-#include "output/temporary.h"
+#include "base/input/input_files.h"
+#include "base/output/temporary.h"
 
 namespace orrery::experiment {
 

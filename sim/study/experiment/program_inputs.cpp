@@ -1,4 +1,4 @@
-#include "experiment/program_inputs.h"
+#include "study/experiment/program_inputs.h"
 
 #include <algorithm>
 #include <memory>
@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "kit/program_binding.h"
-#include "output/digest.h"
+#include "base/output/digest.h"
+#include "parts/kit/program_binding.h"
 #include "run/programs.h"
 
 namespace orrery::experiment {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "experiment/experiment.h"
-#include "kit/program_report.h"
+#include "parts/kit/program_report.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

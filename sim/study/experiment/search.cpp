@@ -1,10 +1,10 @@
-#include "experiment/search.h"
+#include "study/experiment/search.h"
 
 #include <algorithm>
 #include <set>
 
-#include "experiment/analysis/capacity.h"
-#include "experiment/planning/values.h"
+#include "study/experiment/analysis/capacity.h"
+#include "study/experiment/planning/values.h"
 
 namespace orrery::experiment {
 

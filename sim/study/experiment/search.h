@@ -6,8 +6,8 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/analysis/summary.h"
-#include "experiment/planning/plan.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/planning/plan.h"
 
 namespace orrery::experiment {
 

@@ -1,11 +1,11 @@
-#include "experiment/seeds.h"
+#include "study/experiment/seeds.h"
 
 #include <algorithm>
 #include <charconv>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/trial.h"
+#include "study/experiment/trial.h"
 
 #include <sys/resource.h>
 
@@ -6,9 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "experiment/allowance.h"
-#include "experiment/analysis/drift.h"
-#include "experiment/analysis/invariant_runs.h"
+#include "parts/metrics/load_metrics.h"
 #include "patterns/registry.h"
 #include "run/bottleneck.h"
 #include "run/checks.h"
@@ -18,7 +16,9 @@
 #include "run/outline.h"
 #include "run/run.h"
 #include "scenario/faults/fault_plan.h"
-#include "services/metrics/load_metrics.h"
+#include "study/experiment/allowance.h"
+#include "study/experiment/analysis/drift.h"
+#include "study/experiment/analysis/invariant_runs.h"
 
 namespace orrery::experiment {
 

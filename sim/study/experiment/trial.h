@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "experiment/experiment.h"
 #include "run/launch.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

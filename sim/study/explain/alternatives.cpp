@@ -3,10 +3,10 @@
 
 #include <fmt/ranges.h>
 
-#include "analysis/explain/candidates.h"
-#include "analysis/moves/catalogue.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/settings.h"
+#include "study/explain/candidates.h"
+#include "study/moves/catalogue.h"
 
 namespace orrery::explain {
 

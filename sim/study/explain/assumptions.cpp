@@ -1,16 +1,16 @@
-#include "analysis/explain/assumptions.h"
+#include "study/explain/assumptions.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "base/text/quoted.h"
 #include "scenario/document/value_marks.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/settings.h"
-#include "text/quoted.h"
 
 namespace orrery::explain {
 

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "findings/paths.h"
+#include "run/findings/paths.h"
 #include "scenario/scenario.h"
 
 namespace orrery::explain {

@@ -1,10 +1,10 @@
-#include "analysis/explain/candidates.h"
+#include "study/explain/candidates.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "analysis/moves/catalogue.h"
+#include "study/moves/catalogue.h"
 
 namespace orrery::explain {
 

@@ -3,9 +3,9 @@
 
 #include <cctype>
 
-#include "analysis/explain/evidence.h"
-#include "analysis/explain/other_values.h"
-#include "analysis/explain/reruns.h"
+#include "study/explain/evidence.h"
+#include "study/explain/other_values.h"
+#include "study/explain/reruns.h"
 
 namespace orrery::explain {
 

@@ -4,13 +4,13 @@
 
 #include <fmt/ranges.h>
 
-#include "analysis/explain/candidates.h"
-#include "analysis/explain/inquiry.h"
-#include "editing/load_level.h"
-#include "findings/text.h"
 #include "run/fault_names.h"
+#include "run/findings/text.h"
 #include "run/outcome_change.h"
+#include "scenario/editing/load_level.h"
 #include "scenario/faults/fault_plan.h"
+#include "study/explain/candidates.h"
+#include "study/explain/inquiry.h"
 
 namespace orrery::explain {
 
@@ -220,7 +220,7 @@ class CauseSearch {
 
   void blame_load_or_design() {
     if (blame_defect()) return;
-    const Overrides halved = gui::loadOverrides(reruns_.scenario(), 0.5);
+    const Overrides halved = editing::loadOverrides(reruns_.scenario(), 0.5);
     reruns_.run({Rerun{halved}});
     const double left = amount_in(inquiry_, reruns_.result({halved}));
     const bool is_load =

@@ -1,11 +1,11 @@
-#include "analysis/explain/effect.h"
+#include "study/explain/effect.h"
 
 #include <algorithm>
 #include <cmath>
 #include <numeric>
 
-#include "findings/thresholds.h"
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::explain {
 

@@ -1,13 +1,13 @@
-#include "analysis/explain/evidence.h"
+#include "study/explain/evidence.h"
 
 #include <algorithm>
 
-#include "findings/clues.h"
-#include "findings/deployment_clues.h"
-#include "findings/thresholds.h"
+#include "parts/database/database_events.h"
 #include "patterns/registry.h"
 #include "run/expectation_text.h"
-#include "services/database/database_events.h"
+#include "run/findings/clues.h"
+#include "run/findings/deployment_clues.h"
+#include "run/findings/thresholds.h"
 
 namespace orrery::explain {
 

@@ -4,9 +4,9 @@
 #include <map>
 #include <set>
 
-#include "analysis/moves/move.h"
-#include "findings/paths.h"
+#include "run/findings/paths.h"
 #include "run/result.h"
+#include "study/moves/move.h"
 
 namespace orrery::explain {
 

@@ -1,19 +1,19 @@
-#include "analysis/explain/explain.h"
+#include "study/explain/explain.h"
 
 #include <algorithm>
 #include <ranges>
 
 #include <fmt/ranges.h>
 
-#include "analysis/explain/evidence.h"
-#include "analysis/explain/inquiry.h"
-#include "analysis/explain/limits.h"
-#include "findings/paths.h"
-#include "findings/text.h"
 #include "patterns/registry.h"
 #include "run/checks.h"
 #include "run/fault_names.h"
+#include "run/findings/paths.h"
+#include "run/findings/text.h"
 #include "run/goals.h"
+#include "study/explain/evidence.h"
+#include "study/explain/inquiry.h"
+#include "study/explain/limits.h"
 
 namespace orrery::explain {
 

@@ -11,13 +11,13 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/explain/assumptions.h"
-#include "analysis/explain/cell_states.h"
-#include "analysis/moves/overrides.h"
-#include "findings/finding.h"
+#include "run/findings/finding.h"
 #include "run/launch.h"
 #include "run/outcome.h"
 #include "scenario/loader.h"
+#include "study/explain/assumptions.h"
+#include "study/explain/cell_states.h"
+#include "study/moves/overrides.h"
 
 namespace orrery::explain {
 

@@ -1,8 +1,8 @@
-#include "analysis/explain/family.h"
+#include "study/explain/family.h"
 
 #include <algorithm>
 
-#include "findings/text.h"
+#include "run/findings/text.h"
 
 namespace orrery::explain {
 

@@ -4,9 +4,9 @@
 #include <optional>
 #include <vector>
 
-#include "analysis/explain/holding.h"
-#include "analysis/explain/inquiry.h"
-#include "analysis/explain/trial_runs.h"
+#include "study/explain/holding.h"
+#include "study/explain/inquiry.h"
+#include "study/explain/trial_runs.h"
 
 namespace orrery::explain {
 

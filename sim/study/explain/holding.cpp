@@ -1,4 +1,4 @@
-#include "analysis/explain/holding.h"
+#include "study/explain/holding.h"
 
 #include <algorithm>
 #include <optional>
@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "analysis/explain/candidates.h"
-#include "core/check.h"
-#include "kit/captions.h"
+#include "base/core/check.h"
+#include "parts/kit/captions.h"
+#include "study/explain/candidates.h"
 
 namespace orrery::explain {
 

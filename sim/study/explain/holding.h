@@ -5,8 +5,8 @@
 #include <span>
 #include <string>
 
-#include "analysis/explain/effect.h"
-#include "analysis/explain/explain.h"
+#include "study/explain/effect.h"
+#include "study/explain/explain.h"
 
 namespace orrery::explain {
 

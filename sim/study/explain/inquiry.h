@@ -1,7 +1,7 @@
 // The steps that explain a finding. Each adds lines to it.
 #pragma once
 
-#include "analysis/explain/reruns.h"
+#include "study/explain/reruns.h"
 
 namespace orrery::explain {
 

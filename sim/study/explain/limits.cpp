@@ -1,13 +1,13 @@
-#include "analysis/explain/limits.h"
+#include "study/explain/limits.h"
 
 #include <algorithm>
 #include <array>
 
 #include <fmt/format.h>
 
-#include "analysis/explain/candidates.h"
-#include "analysis/explain/family.h"
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
+#include "study/explain/candidates.h"
+#include "study/explain/family.h"
 
 namespace orrery::explain {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/explain/reruns.h"
+#include "study/explain/reruns.h"
 
 namespace orrery::explain {
 

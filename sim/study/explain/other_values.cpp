@@ -1,4 +1,4 @@
-#include "analysis/explain/other_values.h"
+#include "study/explain/other_values.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "core/form.h"
-#include "core/value_text.h"
-#include "text/words.h"
+#include "base/core/form.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
 
 namespace orrery::explain {
 

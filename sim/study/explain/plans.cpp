@@ -1,11 +1,11 @@
-#include "analysis/explain/plans.h"
+#include "study/explain/plans.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/ranges.h>
 
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 
 namespace orrery::explain {
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <deque>
 
-#include "analysis/explain/candidates.h"
-#include "analysis/explain/family.h"
+#include "study/explain/candidates.h"
+#include "study/explain/family.h"
 
 namespace orrery::explain {
 

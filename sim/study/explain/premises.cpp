@@ -1,13 +1,13 @@
-#include "analysis/explain/premises.h"
+#include "study/explain/premises.h"
 
 #include <algorithm>
 
 #include <fmt/ranges.h>
 
-#include "analysis/moves/site.h"
-#include "analysis/moves/traffic.h"
-#include "kit/store_operations.h"
-#include "services/protocol/operation_verbs.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/operation_verbs.h"
+#include "study/moves/site.h"
+#include "study/moves/traffic.h"
 
 namespace orrery::explain {
 

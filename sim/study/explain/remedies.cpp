@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "analysis/explain/plans.h"
-#include "input/input_report.h"
+#include "base/input/input_report.h"
+#include "study/explain/plans.h"
 
 namespace orrery::explain {
 

@@ -4,13 +4,13 @@
 
 #include <fmt/ranges.h>
 
-#include "analysis/explain/plans.h"
-#include "analysis/explain/premises.h"
-#include "findings/text.h"
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
 #include "run/checks.h"
+#include "run/findings/text.h"
 #include "run/goals.h"
+#include "study/explain/plans.h"
+#include "study/explain/premises.h"
 
 namespace orrery::explain {
 

@@ -1,11 +1,11 @@
 // The report in JSON, for `--json`, the window and the page.
 #include <nlohmann/json.hpp>
 
-#include "analysis/explain/explain.h"
-#include "analysis/explain/limits.h"
-#include "analysis/trials/options.h"
-#include "findings/text.h"
-#include "text/json.h"
+#include "base/text/json.h"
+#include "run/findings/text.h"
+#include "study/explain/explain.h"
+#include "study/explain/limits.h"
+#include "study/trials/options.h"
 
 namespace orrery::explain {
 

@@ -1,16 +1,16 @@
-#include "analysis/explain/reruns.h"
+#include "study/explain/reruns.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "analysis/explain/inquiry.h"
-#include "analysis/moves/figures.h"
-#include "findings/text.h"
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
 #include "run/child_process.h"
+#include "run/findings/text.h"
 #include "run/run.h"
+#include "study/explain/inquiry.h"
+#include "study/moves/figures.h"
 
 namespace orrery::explain {
 

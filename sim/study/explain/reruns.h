@@ -4,10 +4,10 @@
 #include <limits>
 #include <map>
 
-#include "analysis/explain/effect.h"
-#include "analysis/explain/explain.h"
-#include "analysis/trials/moments.h"
-#include "analysis/trials/options.h"
+#include "study/explain/effect.h"
+#include "study/explain/explain.h"
+#include "study/trials/moments.h"
+#include "study/trials/options.h"
 
 namespace orrery::explain {
 

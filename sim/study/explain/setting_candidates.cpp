@@ -1,20 +1,20 @@
-// Candidates that change one setting: to a safer value that it declares (core/setting_effects.h), or to any other.
+// Candidates that change one setting: to a safer value that it declares (base/core/setting_effects.h), or to any other.
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
 #include <fmt/ranges.h>
 
-#include "analysis/explain/candidates.h"
-#include "analysis/moves/catalogue.h"
-#include "analysis/moves/design_settings.h"
-#include "analysis/moves/spelling.h"
-#include "core/value_words.h"
+#include "base/core/value_words.h"
+#include "base/text/ascii.h"
+#include "base/text/quoted.h"
+#include "base/text/words.h"
 #include "patterns/presets.h"
 #include "scenario/language/settings.h"
-#include "text/ascii.h"
-#include "text/quoted.h"
-#include "text/words.h"
+#include "study/explain/candidates.h"
+#include "study/moves/catalogue.h"
+#include "study/moves/design_settings.h"
+#include "study/moves/spelling.h"
 
 namespace orrery::explain {
 

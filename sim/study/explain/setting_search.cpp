@@ -9,7 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "analysis/explain/plans.h"
+#include "study/explain/plans.h"
 
 namespace orrery::explain {
 

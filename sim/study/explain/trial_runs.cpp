@@ -1,4 +1,4 @@
-#include "analysis/explain/trial_runs.h"
+#include "study/explain/trial_runs.h"
 
 #include <algorithm>
 #include <vector>

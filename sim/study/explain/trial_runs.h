@@ -1,12 +1,12 @@
-// Carries out trials (analysis/trials/trial.h) as reruns of one explanation.
+// Carries out trials (study/trials/trial.h) as reruns of one explanation.
 #pragma once
 
 #include <optional>
 #include <span>
 
-#include "analysis/explain/reruns.h"
-#include "analysis/trials/relatives.h"
-#include "core/check.h"
+#include "base/core/check.h"
+#include "study/explain/reruns.h"
+#include "study/trials/relatives.h"
 
 namespace orrery::explain {
 

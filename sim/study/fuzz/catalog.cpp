@@ -1,4 +1,4 @@
-#include "analysis/fuzz/catalog.h"
+#include "study/fuzz/catalog.h"
 
 #include <algorithm>
 

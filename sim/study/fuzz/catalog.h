@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/name.h"
+#include "base/core/name.h"
 
 namespace orrery::fuzz {
 

@@ -1,4 +1,4 @@
-#include "analysis/fuzz/child.h"
+#include "study/fuzz/child.h"
 
 #include <fcntl.h>
 #include <sys/resource.h>
@@ -8,9 +8,9 @@
 #include <sstream>
 #include <utility>
 
+#include "base/input/operating_system.h"
 #include "engine/world.h"
-#include "experiment/trial.h"
-#include "input/operating_system.h"
+#include "study/experiment/trial.h"
 
 namespace orrery::fuzz {
 

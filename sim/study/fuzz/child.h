@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/record.h"
+#include "base/core/record.h"
 #include "run/launch.h"
 
 namespace orrery {

@@ -1,4 +1,4 @@
-#include "analysis/fuzz/commands.h"
+#include "study/fuzz/commands.h"
 
 #include <algorithm>
 #include <set>
@@ -7,10 +7,10 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/deployment/deployment_settings.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
-#include "services/deployment/deployment_settings.h"
 
 namespace orrery::fuzz {
 

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "analysis/fuzz/draft.h"
-#include "faults/command_offers.h"
+#include "engine/faults/command_offers.h"
+#include "study/fuzz/draft.h"
 
 namespace orrery::fuzz {
 

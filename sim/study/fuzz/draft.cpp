@@ -1,12 +1,13 @@
-#include "analysis/fuzz/draft.h"
+#include "study/fuzz/draft.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "parts/metrics/data_report.h"
 #include "patterns/registry.h"
 #include "patterns/risks.h"
 #include "scenario/checks/group_checks.h"
@@ -21,7 +22,6 @@
 #include "scenario/language/settings.h"
 #include "scenario/migration/migration.h"
 #include "scenario/read_choices.h"
-#include "services/metrics/data_report.h"
 
 namespace orrery::fuzz {
 

@@ -9,8 +9,8 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/fuzz/failure.h"
 #include "scenario/loader.h"
+#include "study/fuzz/failure.h"
 
 namespace orrery::fuzz {
 

@@ -1,4 +1,4 @@
-#include "analysis/fuzz/example_file.h"
+#include "study/fuzz/example_file.h"
 
 #include <algorithm>
 #include <cctype>
@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/report/report.h"
-#include "output/digest.h"
+#include "base/output/digest.h"
+#include "base/text/words.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/input_names.h"
-#include "text/words.h"
+#include "study/experiment/report/report.h"
 
 namespace orrery::fuzz {
 

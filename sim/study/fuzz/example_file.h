@@ -7,8 +7,8 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/fuzz/shrink.h"
-#include "output/output_folder.h"
+#include "base/output/output_folder.h"
+#include "study/fuzz/shrink.h"
 
 namespace orrery::fuzz {
 

@@ -1,4 +1,4 @@
-#include "analysis/fuzz/failure.h"
+#include "study/fuzz/failure.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "analysis/fuzz/live_nemesis.h"
+#include "study/fuzz/live_nemesis.h"
 
 #include <algorithm>
 #include <initializer_list>
@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "core/observed.h"
-#include "faults/fault_schedule.h"
+#include "base/core/observed.h"
+#include "engine/faults/fault_schedule.h"
 
 namespace orrery::fuzz {
 

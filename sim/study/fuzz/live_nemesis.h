@@ -13,8 +13,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "analysis/fuzz/swarm.h"
-#include "core/record.h"
+#include "base/core/record.h"
+#include "study/fuzz/swarm.h"
 
 namespace orrery {
 class FaultInjector;

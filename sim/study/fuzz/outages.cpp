@@ -1,4 +1,4 @@
-#include "analysis/fuzz/outages.h"
+#include "study/fuzz/outages.h"
 
 #include <algorithm>
 

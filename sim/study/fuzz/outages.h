@@ -9,7 +9,7 @@
 #include <set>
 #include <vector>
 
-#include "analysis/fuzz/live_nemesis.h"
+#include "study/fuzz/live_nemesis.h"
 
 namespace orrery::fuzz {
 

@@ -1,4 +1,4 @@
-#include "analysis/fuzz/parts.h"
+#include "study/fuzz/parts.h"
 
 #include <algorithm>
 #include <set>
@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "output/digest.h"
-#include "output/output_file.h"
+#include "base/output/digest.h"
+#include "base/output/output_file.h"
 
 namespace orrery::fuzz {
 

@@ -11,7 +11,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <tl/expected.hpp>
 
-#include "analysis/fuzz/search.h"
+#include "study/fuzz/search.h"
 
 namespace orrery::fuzz {
 

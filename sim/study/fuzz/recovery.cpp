@@ -1,12 +1,12 @@
-#include "analysis/fuzz/recovery.h"
+#include "study/fuzz/recovery.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/percent.h"
 #include "patterns/registry.h"
-#include "text/percent.h"
 
 namespace orrery::fuzz {
 

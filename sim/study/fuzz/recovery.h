@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/fuzz/live_nemesis.h"
+#include "study/fuzz/live_nemesis.h"
 
 namespace orrery::fuzz {
 

@@ -1,4 +1,4 @@
-#include "analysis/fuzz/report.h"
+#include "study/fuzz/report.h"
 
 #include <algorithm>
 #include <map>
@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/fuzz/draft.h"
-#include "core/value_text.h"
-#include "output/junit.h"
+#include "base/core/value_text.h"
+#include "base/output/junit.h"
+#include "study/fuzz/draft.h"
 
 namespace orrery::fuzz {
 

@@ -8,8 +8,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "analysis/fuzz/search.h"
 #include "run/terminal.h"
+#include "study/fuzz/search.h"
 
 namespace orrery::fuzz {
 

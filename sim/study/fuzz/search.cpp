@@ -1,4 +1,4 @@
-#include "analysis/fuzz/search.h"
+#include "study/fuzz/search.h"
 
 #include <algorithm>
 #include <limits>
@@ -6,12 +6,12 @@
 
 #include <fmt/format.h>
 
-#include "analysis/fuzz/subject.h"
-#include "core/value_text.h"
-#include "input/input_report.h"
-#include "output/interrupt.h"
+#include "base/core/value_text.h"
+#include "base/input/input_report.h"
+#include "base/output/interrupt.h"
 #include "scenario/checks/group_checks.h"
 #include "scenario/migration/old_names.h"
+#include "study/fuzz/subject.h"
 
 namespace orrery::fuzz {
 

@@ -17,12 +17,12 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/fuzz/catalog.h"
-#include "analysis/fuzz/failure.h"
-#include "analysis/fuzz/shrink.h"
 #include "run/checks.h"
 #include "run/harm_tally.h"
 #include "scenario/loader.h"
+#include "study/fuzz/catalog.h"
+#include "study/fuzz/failure.h"
+#include "study/fuzz/shrink.h"
 
 namespace orrery::fuzz {
 

@@ -1,4 +1,4 @@
-#include "analysis/fuzz/shrink.h"
+#include "study/fuzz/shrink.h"
 
 #include <algorithm>
 #include <functional>
@@ -9,10 +9,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/fuzz/shrink_steps.h"
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/fault_plan.h"
+#include "study/fuzz/shrink_steps.h"
 
 namespace orrery::fuzz {
 

@@ -11,9 +11,9 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/fuzz/catalog.h"
-#include "analysis/fuzz/failure.h"
 #include "scenario/loader.h"
+#include "study/fuzz/catalog.h"
+#include "study/fuzz/failure.h"
 
 namespace orrery::fuzz {
 

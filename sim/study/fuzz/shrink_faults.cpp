@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/fuzz/shrink_steps.h"
 #include "scenario/document/yaml_nodes.h"
+#include "study/fuzz/shrink_steps.h"
 
 namespace orrery::fuzz {
 

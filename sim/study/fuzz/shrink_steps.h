@@ -2,7 +2,7 @@
 // The draft's faults have absolute times (pin_times).
 #pragma once
 
-#include "analysis/fuzz/trials.h"
+#include "study/fuzz/trials.h"
 
 namespace orrery::fuzz {
 

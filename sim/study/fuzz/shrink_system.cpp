@@ -8,11 +8,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/fuzz/shrink_steps.h"
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/words.h"
+#include "study/fuzz/shrink_steps.h"
 
 namespace orrery::fuzz {
 

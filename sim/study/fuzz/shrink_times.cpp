@@ -8,12 +8,12 @@
 
 #include <nlohmann/json.hpp>
 
-#include "analysis/fuzz/child.h"
-#include "analysis/fuzz/live_nemesis.h"
-#include "analysis/fuzz/shrink_steps.h"
 #include "engine/world.h"
 #include "run/run.h"
 #include "scenario/document/yaml_nodes.h"
+#include "study/fuzz/child.h"
+#include "study/fuzz/live_nemesis.h"
+#include "study/fuzz/shrink_steps.h"
 
 namespace orrery::fuzz {
 

@@ -5,13 +5,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/fuzz/parts.h"
-#include "experiment/report/report.h"
-#include "experiment/slurm/slurm_commands.h"
-#include "input/installation.h"
-#include "output/digest.h"
-#include "output/interrupt.h"
-#include "output/output_file.h"
+#include "base/input/installation.h"
+#include "base/output/digest.h"
+#include "base/output/interrupt.h"
+#include "base/output/output_file.h"
+#include "study/experiment/report/report.h"
+#include "study/experiment/slurm/slurm_commands.h"
+#include "study/fuzz/parts.h"
 
 namespace orrery::fuzz {
 

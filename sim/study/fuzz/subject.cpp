@@ -1,4 +1,4 @@
-#include "analysis/fuzz/subject.h"
+#include "study/fuzz/subject.h"
 
 #include <algorithm>
 #include <functional>
@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "engine/faults/fault_times.h"
 #include "engine/world.h"
-#include "faults/fault_times.h"
 #include "run/invariants.h"
 #include "run/run.h"
 #include "scenario/checks/group_checks.h"

@@ -14,10 +14,10 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/fuzz/child.h"
-#include "analysis/fuzz/outages.h"
-#include "analysis/fuzz/recovery.h"
-#include "analysis/fuzz/search.h"
+#include "study/fuzz/child.h"
+#include "study/fuzz/outages.h"
+#include "study/fuzz/recovery.h"
+#include "study/fuzz/search.h"
 
 namespace orrery::fuzz {
 

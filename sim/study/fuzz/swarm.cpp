@@ -1,4 +1,4 @@
-#include "analysis/fuzz/swarm.h"
+#include "study/fuzz/swarm.h"
 
 #include <algorithm>
 #include <initializer_list>
@@ -10,11 +10,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/fuzz/catalog.h"
-#include "core/check.h"
+#include "base/core/check.h"
+#include "parts/deployment/deployment_settings.h"
 #include "patterns/registry.h"
 #include "scenario/faults/fault_reach.h"
-#include "services/deployment/deployment_settings.h"
+#include "study/fuzz/catalog.h"
 
 namespace orrery::fuzz {
 

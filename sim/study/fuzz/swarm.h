@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/fuzz/commands.h"
-#include "core/random.h"
+#include "base/core/random.h"
+#include "study/fuzz/commands.h"
 
 namespace orrery::fuzz {
 

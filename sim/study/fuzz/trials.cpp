@@ -1,12 +1,12 @@
-#include "analysis/fuzz/trials.h"
+#include "study/fuzz/trials.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "analysis/fuzz/child.h"
 #include "engine/world.h"
 #include "run/run.h"
 #include "scenario/document/yaml_writer.h"
+#include "study/fuzz/child.h"
 
 namespace orrery::fuzz {
 

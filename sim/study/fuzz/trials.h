@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "analysis/fuzz/child.h"
-#include "analysis/fuzz/draft.h"
-#include "analysis/fuzz/shrink.h"
+#include "study/fuzz/child.h"
+#include "study/fuzz/draft.h"
+#include "study/fuzz/shrink.h"
 
 namespace orrery::fuzz {
 

@@ -1,11 +1,11 @@
-#include "analysis/moves/catalogue.h"
+#include "study/moves/catalogue.h"
 
 #include <algorithm>
 
-#include "analysis/moves/instances.h"
-#include "analysis/moves/spelling.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/read_choices.h"
+#include "study/moves/instances.h"
+#include "study/moves/spelling.h"
 
 namespace orrery::moves {
 

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "analysis/moves/move.h"
+#include "study/moves/move.h"
 
 namespace orrery::moves {
 

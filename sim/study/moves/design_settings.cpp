@@ -1,12 +1,12 @@
-#include "analysis/moves/design_settings.h"
+#include "study/moves/design_settings.h"
 
 #include <algorithm>
 
 #include <fmt/ranges.h>
 
-#include "kit/node_kind.h"
+#include "base/text/words.h"
+#include "parts/kit/node_kind.h"
 #include "scenario/language/call_defaults.h"
-#include "text/words.h"
 
 namespace orrery::moves {
 

@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::moves {
 

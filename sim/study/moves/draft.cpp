@@ -1,13 +1,13 @@
-#include "analysis/moves/draft.h"
+#include "study/moves/draft.h"
 
 #include <algorithm>
 
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/calls/policies.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
-#include "services/calls/policies.h"
 
 namespace orrery::moves {
 

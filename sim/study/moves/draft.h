@@ -1,7 +1,7 @@
 // Collects the settings of one change, and keeps them consistent with the scenario's other settings.
 #pragma once
 
-#include "analysis/moves/site.h"
+#include "study/moves/site.h"
 
 namespace orrery::moves {
 

@@ -1,8 +1,8 @@
-#include "analysis/moves/figures.h"
+#include "study/moves/figures.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "patterns/registry.h"
 
 namespace orrery::moves {

@@ -1,13 +1,13 @@
-#include "analysis/moves/instances.h"
+#include "study/moves/instances.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
+#include "base/text/words.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/read_faults.h"
 #include "scenario/language/settings.h"
-#include "text/words.h"
 
 namespace orrery::moves {
 

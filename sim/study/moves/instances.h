@@ -1,7 +1,7 @@
 // When a group can have more instances, and what must grow with it.
 #pragma once
 
-#include "analysis/moves/draft.h"
+#include "study/moves/draft.h"
 
 namespace orrery::moves {
 

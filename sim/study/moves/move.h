@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/moves/figures.h"
-#include "analysis/moves/overrides.h"
 #include "scenario/document/yaml_tree.h"
+#include "study/moves/figures.h"
+#include "study/moves/overrides.h"
 
 namespace orrery::moves {
 

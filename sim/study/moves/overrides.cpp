@@ -1,22 +1,22 @@
 // The overrides are first placed in the file's tree, and the text is then edited to match that tree.
-#include "analysis/moves/overrides.h"
+#include "study/moves/overrides.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "editing/knob_values.h"
-#include "editing/yaml_patch.h"
+#include "base/text/json.h"
+#include "base/text/quoted.h"
 #include "scenario/document/value_marks.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
+#include "scenario/editing/yaml_patch.h"
 #include "scenario/idle_removal.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/settings.h"
 #include "scenario/migration/migration.h"
-#include "text/json.h"
-#include "text/quoted.h"
 
 namespace orrery::moves {
 
@@ -228,7 +228,7 @@ std::string with_confirmations(std::string text, const Overrides& overrides) {
   if (marked_values(text).empty()) return text;
   const YamlNode root = parse_map(text).value_or(empty_map());
   for (const auto& [path, value] : overrides) {
-    const YamlPath keys = gui::withPositions(root, spell_path(root, path).file_keys);
+    const YamlPath keys = editing::withPositions(root, spell_path(root, path).file_keys);
     if (const YamlNode* node = yaml_at(root, keys); node != nullptr && node->is_text() && node->text == value)
       text = without_mark(text, keys);
   }

@@ -1,16 +1,16 @@
-#include "analysis/moves/rewiring.h"
+#include "study/moves/rewiring.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "analysis/moves/site.h"
-#include "editing/knob_values.h"
+#include "base/text/replace.h"
+#include "parts/calls/policies.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/language/call_defaults.h"
-#include "services/calls/policies.h"
-#include "text/replace.h"
+#include "study/moves/site.h"
 
 namespace orrery::moves {
 
@@ -129,7 +129,7 @@ void Rewiring::pin_links_to(const SystemGraph& system, std::string_view kind) {
   for (const GroupSpec& group : system.groups())
     for (const Link& link : group.links)
       if (link.call == nullptr && link.names_group && link.to->kind->name == kind &&
-          !gui::givenValue(root_, fmt::format("system.{}.{}", group.name, link.key)))
+          !editing::givenValue(root_, fmt::format("system.{}.{}", group.name, link.key)))
         set(group, link.key, link.to->name);
 }
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "analysis/moves/move.h"
-#include "analysis/moves/traffic.h"
+#include "study/moves/move.h"
+#include "study/moves/traffic.h"
 
 namespace orrery::moves {
 

@@ -1,10 +1,10 @@
-#include "analysis/moves/site.h"
+#include "study/moves/site.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 namespace orrery::moves {
 

@@ -1,7 +1,7 @@
 // What moves ask about their site, and the values that several of them share.
 #pragma once
 
-#include "analysis/moves/move.h"
+#include "study/moves/move.h"
 
 namespace orrery::moves {
 

@@ -1,17 +1,17 @@
-#include "analysis/moves/spelling.h"
+#include "study/moves/spelling.h"
 
 #include <algorithm>
 
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
+#include "parts/calls/policies.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/product_sections.h"
 #include "scenario/language/settings.h"
-#include "services/calls/policies.h"
-#include "text/words.h"
 
 namespace orrery::moves {
 

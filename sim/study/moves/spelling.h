@@ -1,7 +1,7 @@
 // Moves use the declared names of settings, but a scenario may give a setting by its product's name or by a default.
 #pragma once
 
-#include "analysis/moves/overrides.h"
+#include "study/moves/overrides.h"
 
 namespace orrery::moves {
 

@@ -1,5 +1,5 @@
 // The table of moves: one function for each file `*moves.cpp` beside a pattern or a service.
-#include "analysis/moves/catalogue.h"
+#include "study/moves/catalogue.h"
 
 namespace orrery::moves {
 

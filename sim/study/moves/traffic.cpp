@@ -1,12 +1,12 @@
-#include "analysis/moves/traffic.h"
+#include "study/moves/traffic.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
-#include "analysis/moves/site.h"
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
+#include "study/moves/site.h"
 
 namespace orrery::moves {
 

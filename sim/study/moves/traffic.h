@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::moves {
 

@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <set>
 
-#include "analysis/moves/site.h"
-#include "analysis/moves/traffic.h"
-#include "kit/store_operations.h"
-#include "services/data/machines.h"
-#include "services/protocol/operation_verbs.h"
+#include "parts/data/machines.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/operation_verbs.h"
+#include "study/moves/site.h"
+#include "study/moves/traffic.h"
 
 namespace orrery::moves {
 

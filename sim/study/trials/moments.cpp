@@ -1,4 +1,4 @@
-#include "analysis/trials/moments.h"
+#include "study/trials/moments.h"
 
 #include <algorithm>
 #include <set>
@@ -7,14 +7,14 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "analysis/fuzz/draft.h"
-#include "analysis/fuzz/live_nemesis.h"
-#include "core/check.h"
+#include "base/core/check.h"
 #include "engine/world.h"
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
+#include "parts/metrics/leader_watch.h"
 #include "run/run.h"
-#include "services/metrics/leader_watch.h"
+#include "study/fuzz/draft.h"
+#include "study/fuzz/live_nemesis.h"
 
 namespace orrery::trials {
 

@@ -11,7 +11,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <tl/expected.hpp>
 
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
 #include "scenario/scenario.h"
 
 namespace orrery::trials {

@@ -1,10 +1,10 @@
-#include "analysis/trials/options.h"
+#include "study/trials/options.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "text/shell_word.h"
+#include "base/text/shell_word.h"
 
 namespace orrery::trials {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "analysis/moves/overrides.h"
 #include "scenario/scenario.h"
+#include "study/moves/overrides.h"
 
 namespace orrery::trials {
 

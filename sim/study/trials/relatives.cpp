@@ -1,4 +1,4 @@
-#include "analysis/trials/relatives.h"
+#include "study/trials/relatives.h"
 
 #include <algorithm>
 #include <cmath>
@@ -8,10 +8,10 @@
 
 #include <fmt/ranges.h>
 
-#include "core/check.h"
-#include "editing/load_level.h"
-#include "faults/heal.h"
-#include "kit/captions.h"
+#include "base/core/check.h"
+#include "engine/faults/heal.h"
+#include "parts/kit/captions.h"
+#include "scenario/editing/load_level.h"
 #include "scenario/faults/fault_plan.h"
 
 namespace orrery::trials {
@@ -217,7 +217,7 @@ std::vector<int> instance_offsets(const Scenario& changed, const Scenario& origi
 
 Setup setup_of(const Relative& relative, const Scenario& changed, const Scenario& original, std::uint64_t seed) {
   ORRERY_CHECK(relative.length >= 0 && relative.load > 0 && relative.shift >= Duration(), "a possible relative");
-  Overrides overrides = gui::loadOverrides(changed, relative.load);
+  Overrides overrides = editing::loadOverrides(changed, relative.load);
   if (relative.length == 0) return {followed_by(overrides, without_faults(changed)), {changed.run_for, {}, {}}};
 
   const Timeline timeline(changed, seed + relative.seed_offset);
@@ -254,7 +254,7 @@ std::string length_text(const Script& script, double length) {
 }
 
 std::string load_text(const Scenario& scenario, double load) {
-  const gui::LoadLevel level = gui::loadLevelOf(scenario, load);
+  const editing::LoadLevel level = editing::loadLevelOf(scenario, load);
   return level.amount > 0 ? level.text.substr(0, level.text.find(" (")) : "";
 }
 

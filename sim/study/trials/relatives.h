@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "analysis/trials/moments.h"
-#include "analysis/trials/trial.h"
+#include "study/trials/moments.h"
+#include "study/trials/trial.h"
 
 namespace orrery::trials {
 

@@ -1,4 +1,4 @@
-#include "analysis/trials/trial.h"
+#include "study/trials/trial.h"
 
 #include <algorithm>
 #include <iterator>
@@ -6,11 +6,11 @@
 
 #include <fmt/ranges.h>
 
-#include "analysis/fuzz/recovery.h"
-#include "core/check.h"
-#include "faults/fault_times.h"
-#include "findings/thresholds.h"
-#include "kit/captions.h"
+#include "base/core/check.h"
+#include "engine/faults/fault_times.h"
+#include "parts/kit/captions.h"
+#include "run/findings/thresholds.h"
+#include "study/fuzz/recovery.h"
 
 namespace orrery::trials {
 

@@ -12,9 +12,9 @@
 #include <optional>
 #include <span>
 
-#include "analysis/trials/options.h"
-#include "findings/finding.h"
+#include "run/findings/finding.h"
 #include "run/outcome.h"
+#include "study/trials/options.h"
 
 namespace orrery::trials {
 

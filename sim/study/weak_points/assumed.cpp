@@ -2,16 +2,16 @@
 // notice. The faults are tried at the lowest such value, where the limit matters most, and at one higher value. If a
 // cell changes, bisection finds the value nearest to the assumed one that still changes it. Limits change one at a
 // time, and every reported change is the result of a trial at exactly that value.
-#include "analysis/weak_points/assumed.h"
+#include "study/weak_points/assumed.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "analysis/weak_points/limit_values.h"
-#include "analysis/weak_points/wording.h"
 #include "scenario/document/yaml_nodes.h"
+#include "study/weak_points/limit_values.h"
+#include "study/weak_points/wording.h"
 
 namespace orrery::weak_points {
 

@@ -4,7 +4,7 @@
 #include <functional>
 #include <span>
 
-#include "analysis/weak_points/observation.h"
+#include "study/weak_points/observation.h"
 
 namespace orrery::weak_points {
 

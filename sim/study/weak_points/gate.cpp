@@ -1,14 +1,14 @@
-#include "analysis/weak_points/gate.h"
+#include "study/weak_points/gate.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/weak_points/wording.h"
-#include "input/input_report.h"
+#include "base/input/input_report.h"
+#include "base/text/quoted.h"
 #include "scenario/document/yaml_nodes.h"
-#include "text/quoted.h"
+#include "study/weak_points/wording.h"
 
 namespace orrery::weak_points {
 

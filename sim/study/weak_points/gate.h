@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "analysis/weak_points/plan.h"
 #include "scenario/loader.h"
+#include "study/weak_points/plan.h"
 
 namespace orrery::weak_points {
 

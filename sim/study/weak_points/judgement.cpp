@@ -1,11 +1,11 @@
-#include "analysis/weak_points/judgement.h"
+#include "study/weak_points/judgement.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "analysis/weak_points/needs.h"
-#include "findings/text.h"
-#include "findings/thresholds.h"
+#include "run/findings/text.h"
+#include "run/findings/thresholds.h"
+#include "study/weak_points/needs.h"
 
 namespace orrery::weak_points {
 

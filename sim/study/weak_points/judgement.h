@@ -1,7 +1,7 @@
 // Compares a run with a fault with the same run without it.
 #pragma once
 
-#include "analysis/weak_points/plan.h"
+#include "study/weak_points/plan.h"
 
 namespace orrery::weak_points {
 

@@ -1,14 +1,14 @@
-#include "analysis/weak_points/limit_values.h"
+#include "study/weak_points/limit_values.h"
 
 #include <limits>
 
 #include <fmt/format.h>
 
-#include "analysis/moves/design_settings.h"
-#include "kit/system_graph.h"
+#include "base/text/words.h"
+#include "parts/kit/system_graph.h"
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/settings.h"
-#include "text/words.h"
+#include "study/moves/design_settings.h"
 
 namespace orrery::weak_points {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "analysis/explain/assumptions.h"
-#include "core/parameters.h"
+#include "base/core/parameters.h"
+#include "study/explain/assumptions.h"
 
 namespace orrery::weak_points {
 

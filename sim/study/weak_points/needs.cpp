@@ -1,12 +1,12 @@
-#include "analysis/weak_points/needs.h"
+#include "study/weak_points/needs.h"
 
 #include <algorithm>
 #include <set>
 #include <tuple>
 
-#include "kit/node_kind.h"
-#include "kit/reach.h"
-#include "kit/store_operations.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/reach.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery::weak_points {
 

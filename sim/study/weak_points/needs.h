@@ -3,8 +3,8 @@
 
 #include <map>
 
-#include "analysis/weak_points/report.h"
-#include "kit/system_graph.h"
+#include "parts/kit/system_graph.h"
+#include "study/weak_points/report.h"
 
 namespace orrery::weak_points {
 

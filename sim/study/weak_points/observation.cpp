@@ -1,14 +1,14 @@
-#include "analysis/weak_points/observation.h"
+#include "study/weak_points/observation.h"
 
 #include <algorithm>
 
 #include <nlohmann/json.hpp>
 
-#include "core/check.h"
+#include "base/core/check.h"
+#include "parts/protocol/service_call.h"
 #include "run/checks.h"
 #include "run/run.h"
 #include "scenario/checks/group_checks.h"
-#include "services/protocol/service_call.h"
 
 namespace orrery::weak_points {
 

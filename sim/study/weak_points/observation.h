@@ -6,7 +6,7 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/weak_points/report.h"
+#include "study/weak_points/report.h"
 
 namespace orrery::weak_points {
 

@@ -1,4 +1,4 @@
-#include "analysis/weak_points/plan.h"
+#include "study/weak_points/plan.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,11 +6,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/fuzz/swarm.h"
-#include "core/check.h"
-#include "editing/action_time.h"
-#include "editing/supervised_groups.h"
+#include "base/core/check.h"
+#include "scenario/editing/supervised_groups.h"
 #include "scenario/pods.h"
+#include "study/fuzz/swarm.h"
+#include "view/actions/action_time.h"
 
 namespace orrery::weak_points {
 
@@ -139,8 +139,8 @@ void add_rollouts(const Scenario& scenario, std::vector<Probe>& probes) {
     for (const Group& member : scenario.groups)
       if (&member == &group || member.beside == group.name) hit[&spec_of(member.values)] = group.spares > 0 ? 0 : 1;
     const auto count = static_cast<std::size_t>(group.count);
-    probes.push_back({{group.name, Stress::rollout, count}, {gui::rolloutFault(group)}, hit});
-    probes.push_back({{group.name, Stress::bad_version, count}, {gui::badVersionFault(group)}, hit});
+    probes.push_back({{group.name, Stress::rollout, count}, {editing::rolloutFault(group)}, hit});
+    probes.push_back({{group.name, Stress::bad_version, count}, {editing::badVersionFault(group)}, hit});
   }
 }
 
@@ -153,7 +153,7 @@ Timing with_time_for_supervisors(Timing timing, const Scenario& scenario, const 
   };
   const Stress stress = probe.cell.stress;
   for (const Group& group : scenario.groups) {
-    const gui::SupervisorTimes times = gui::supervisorTimes(scenario, group.name);
+    const editing::SupervisorTimes times = editing::supervisorTimes(scenario, group.name);
     if (!is_rollout(stress)) {
       // A probe can also fail because of another group.
       extend(timing.fault, std::max(times.detection, stress == Stress::surge ? times.scale_up : Duration()));
@@ -223,7 +223,7 @@ Timing timing_of(const Scenario& scenario, const Probe& probe, const Scale& scal
   std::vector<std::string> replaced;
   for (const auto& [group, count] : probe.hit)
     if (count < group->count() && can_be_replaced(*group)) replaced.push_back(group->name);
-  const Duration takeover = whole_steps(gui::reactionTime(scenario, replaced) * 2, scale.step);
+  const Duration takeover = whole_steps(view::reactionTime(scenario, replaced) * 2, scale.step);
   const Duration fault = stress == Stress::surge ? scale.step * kSurgeSteps : std::max(usual, takeover);
   return with_time_for_supervisors({scale.calm, fault, usual}, scenario, probe, scale.step);
 }

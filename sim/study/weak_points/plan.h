@@ -1,8 +1,8 @@
 // Which faults are tried, when, and for how long.
 #pragma once
 
-#include "analysis/trials/moments.h"
-#include "analysis/weak_points/observation.h"
+#include "study/trials/moments.h"
+#include "study/weak_points/observation.h"
 
 namespace orrery::weak_points {
 

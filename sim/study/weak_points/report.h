@@ -9,9 +9,9 @@
 #include <tuple>
 #include <vector>
 
-#include "analysis/explain/assumptions.h"
-#include "analysis/trials/trial.h"
 #include "run/outcome_change.h"
+#include "study/explain/assumptions.h"
+#include "study/trials/trial.h"
 
 namespace orrery::weak_points {
 

@@ -1,9 +1,9 @@
-#include "analysis/weak_points/report_json.h"
+#include "study/weak_points/report_json.h"
 
 #include <nlohmann/json.hpp>
 
-#include "analysis/weak_points/gate.h"
-#include "analysis/weak_points/wording.h"
+#include "study/weak_points/gate.h"
+#include "study/weak_points/wording.h"
 
 namespace orrery::weak_points {
 

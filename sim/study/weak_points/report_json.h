@@ -3,7 +3,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "analysis/weak_points/report.h"
+#include "study/weak_points/report.h"
 
 namespace orrery::weak_points {
 

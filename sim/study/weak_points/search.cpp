@@ -1,19 +1,19 @@
 // The search goes in rounds. The first runs every cell, or tries its moments if it has several. Later ones repeat a
 // cell at its worst moment, with a longer fault, with more time to recover, or at another seed. Results are taken in
 // order, so the number of jobs changes nothing.
-#include "analysis/weak_points/search.h"
+#include "study/weak_points/search.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
-#include "analysis/weak_points/assumed.h"
-#include "analysis/weak_points/gate.h"
-#include "analysis/weak_points/judgement.h"
-#include "analysis/weak_points/wording.h"
 #include "run/child_process.h"
 #include "scenario/faults/fault_reach.h"
+#include "study/weak_points/assumed.h"
+#include "study/weak_points/gate.h"
+#include "study/weak_points/judgement.h"
+#include "study/weak_points/wording.h"
 
 namespace orrery::weak_points {
 

@@ -3,9 +3,9 @@
 
 #include <functional>
 
-#include "analysis/weak_points/report.h"
 #include "run/launch.h"
 #include "scenario/loader.h"
+#include "study/weak_points/report.h"
 
 namespace orrery::weak_points {
 

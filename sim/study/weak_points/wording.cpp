@@ -1,4 +1,4 @@
-#include "analysis/weak_points/wording.h"
+#include "study/weak_points/wording.h"
 
 #include <algorithm>
 #include <map>
@@ -7,12 +7,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/weak_points/gate.h"
-#include "analysis/weak_points/judgement.h"
-#include "findings/text.h"
-#include "input/input_report.h"
-#include "kit/captions.h"
-#include "text/percent.h"
+#include "base/input/input_report.h"
+#include "base/text/percent.h"
+#include "parts/kit/captions.h"
+#include "run/findings/text.h"
+#include "study/weak_points/gate.h"
+#include "study/weak_points/judgement.h"
 
 namespace orrery::weak_points {
 

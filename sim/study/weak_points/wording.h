@@ -1,8 +1,8 @@
 // The words of a report, which the terminal, the window and the page share.
 #pragma once
 
-#include "analysis/trials/moments.h"
-#include "analysis/weak_points/observation.h"
+#include "study/trials/moments.h"
+#include "study/weak_points/observation.h"
 
 namespace orrery::weak_points {
 

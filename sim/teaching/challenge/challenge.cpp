@@ -7,20 +7,20 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/moves/catalogue.h"
-#include "core/value_text.h"
-#include "input/installation.h"
+#include "base/core/value_text.h"
+#include "base/input/installation.h"
+#include "base/text/ascii.h"
 #include "scenario/document/check_form.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/migration/migration.h"
 #include "scenario/stored_text.h"
+#include "study/moves/catalogue.h"
 #include "teaching/catalog.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/stage.h"
 #include "teaching/challenge/trees.h"
-#include "text/ascii.h"
 
 namespace orrery::challenge {
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "analysis/moves/move.h"
-#include "experiment/seeds.h"
 #include "scenario/language/language.h"
 #include "scenario/loader.h"
+#include "study/experiment/seeds.h"
+#include "study/moves/move.h"
 
 namespace orrery::challenge {
 

@@ -4,17 +4,17 @@
 
 #include <fmt/format.h>
 
-#include "core/labels.h"
-#include "core/value_text.h"
-#include "editing/knob_values.h"
+#include "base/core/labels.h"
+#include "base/core/value_text.h"
+#include "base/text/safe_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/migration/migration.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/rebuild.h"
 #include "teaching/challenge/trees.h"
-#include "text/safe_text.h"
 
 namespace orrery::challenge {
 
@@ -83,7 +83,7 @@ std::vector<Problem> forbidden_changes(const Rebuilt& rebuilt, const YamlNode& w
 std::vector<std::string> supplied_values(const Rebuilt& rebuilt) {
   std::vector<std::string> sentences;
   for (const auto& [path, part] : rebuilt.supplied)
-    if (const auto value = gui::givenValue(rebuilt.tree, path))
+    if (const auto value = editing::givenValue(rebuilt.tree, path))
       sentences.push_back(fmt::format("“{}” also sets {} to {}.", part->name, path, *value));
   return sentences;
 }

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "editing/knob_values.h"
-#include "editing/yaml_patch.h"
+#include "scenario/editing/knob_values.h"
+#include "scenario/editing/yaml_patch.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/rebuild.h"
@@ -141,11 +141,11 @@ EditedText without_part(const Challenge& challenge, const Design& design, std::s
   return accepted_text(challenge, design, rebuild(challenge, design.tree, stock).tree);
 }
 
-EditedText with_value(const Challenge& challenge, const Design& design, const gui::SettingChange& change) {
+EditedText with_value(const Challenge& challenge, const Design& design, const editing::SettingChange& change) {
   const EditedText text = editable_text(design).and_then(
-      [&](const std::string& old) { return gui::withSetting(old, {}, change.path, change.yaml); });
+      [&](const std::string& old) { return editing::withSetting(old, {}, change.path, change.yaml); });
   if (!text) return tl::unexpected(text.error());
-  return accepted_text(challenge, design, gui::treeOf(*text, {}).value_or(empty_map()));
+  return accepted_text(challenge, design, editing::treeOf(*text, {}).value_or(empty_map()));
 }
 
 }  // namespace orrery::challenge

@@ -2,7 +2,7 @@
 // the budget. A text with a forbidden change is not edited, and the error says so.
 #pragma once
 
-#include "editing/setting_field.h"
+#include "scenario/editing/setting_field.h"
 #include "teaching/challenge/design.h"
 
 namespace orrery::challenge {
@@ -22,12 +22,12 @@ EditedText with_part(const Challenge& challenge, const Design& design, const Par
 EditedText without_part(const Challenge& challenge, const Design& design, std::size_t position);
 
 // The forms. A field's path is complete, as in "system.web.calls.stock.timeout", and its label is short.
-std::vector<gui::SettingField> fields_of(const Design& design, const Placed& placed);
+std::vector<editing::SettingField> fields_of(const Design& design, const Placed& placed);
 // The part's form: the open settings that concern it, and then its other fields.
-std::vector<gui::SettingField> form_of(const Challenge& challenge, const Design& design, const Placed& placed);
+std::vector<editing::SettingField> form_of(const Challenge& challenge, const Design& design, const Placed& placed);
 // Those open settings that the design may change. A label includes the range and the price.
-std::vector<gui::SettingField> open_fields(const Challenge& challenge, const Design& design);
+std::vector<editing::SettingField> open_fields(const Challenge& challenge, const Design& design);
 // Fails on an invalid or forbidden value.
-EditedText with_value(const Challenge& challenge, const Design& design, const gui::SettingChange& change);
+EditedText with_value(const Challenge& challenge, const Design& design, const editing::SettingChange& change);
 
 }  // namespace orrery::challenge

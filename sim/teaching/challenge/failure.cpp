@@ -5,16 +5,16 @@
 
 #include <fmt/format.h>
 
-#include "findings/clues.h"
-#include "findings/text.h"
-#include "kit/captions.h"
+#include "base/text/replace.h"
+#include "base/text/words.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
 #include "run/checks.h"
+#include "run/findings/clues.h"
+#include "run/findings/text.h"
 #include "teaching/challenge/quantities.h"
 #include "teaching/challenge/stage.h"
 #include "teaching/challenge/trees.h"
-#include "text/replace.h"
-#include "text/words.h"
 
 namespace orrery::challenge {
 

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "builder/part_form.h"
-#include "editing/knob_values.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/language/settings.h"
+#include "study/builder/part_form.h"
 #include "teaching/challenge/edits.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/owners.h"
@@ -15,20 +15,20 @@ namespace orrery::challenge {
 
 namespace {
 
-gui::PartForm form_at(const YamlNode& tree, const Spot& spot) {
-  using enum gui::ScenarioPart::Type;
-  return gui::formOf(tree, {spot.target.empty() ? group : link, spot.group, {spot.group, {}, spot.target}});
+builder::PartForm form_at(const YamlNode& tree, const Spot& spot) {
+  using enum builder::ScenarioPart::Type;
+  return builder::formOf(tree, {spot.target.empty() ? group : link, spot.group, {spot.group, {}, spot.target}});
 }
 
 }  // namespace
 
-std::vector<gui::SettingField> fields_of(const Design& design, const Placed& placed) {
-  std::vector<gui::SettingField> fields;
+std::vector<editing::SettingField> fields_of(const Design& design, const Placed& placed) {
+  std::vector<editing::SettingField> fields;
   for (const std::string& path : placed.tunable) {
     const Spot spot = spot_of_path(path);
     const std::string below = path + ".";
-    gui::PartForm form = form_at(design.tree, spot);
-    for (gui::SettingField& field : form.fields) {
+    builder::PartForm form = form_at(design.tree, spot);
+    for (editing::SettingField& field : form.fields) {
       field.label = spot == placed.spot ? field.path : fmt::format("{} ({})", field.path, spot.text());
       std::ranges::replace_if(field.label, [](char c) { return c == '.' || c == '_'; }, ' ');
       field.path.insert(0, form.prefix);
@@ -40,30 +40,30 @@ std::vector<gui::SettingField> fields_of(const Design& design, const Placed& pla
   return fields;
 }
 
-std::vector<gui::SettingField> form_of(const Challenge& challenge, const Design& design, const Placed& placed) {
-  std::vector<gui::SettingField> fields = open_fields(challenge, design);
-  std::erase_if(fields, [&](const gui::SettingField& field) {
+std::vector<editing::SettingField> form_of(const Challenge& challenge, const Design& design, const Placed& placed) {
+  std::vector<editing::SettingField> fields = open_fields(challenge, design);
+  std::erase_if(fields, [&](const editing::SettingField& field) {
     const auto open = std::ranges::find(challenge.settings, design.names.given_path(field.path), &OpenSetting::path);
     return !belongs_to(challenge, *open, placed, design.names) &&
            std::ranges::count(placed.groups, spot_of_path(field.path).group) == 0 &&
            std::ranges::none_of(placed.tunable, [&](const std::string& path) { return overlap(path, field.path); });
   });
-  for (gui::SettingField& field : fields_of(design, placed))
+  for (editing::SettingField& field : fields_of(design, placed))
     if (std::ranges::count(challenge.settings, design.names.given_path(field.path), &OpenSetting::path) == 0)
       fields.push_back(std::move(field));
   return fields;
 }
 
-std::vector<gui::SettingField> open_fields(const Challenge& challenge, const Design& design) {
-  std::vector<gui::SettingField> fields;
+std::vector<editing::SettingField> open_fields(const Challenge& challenge, const Design& design) {
+  std::vector<editing::SettingField> fields;
   for (const OpenSetting& open : challenge.settings) {
     const std::string path = design.names.own_path(open.path);
     const auto setting = find_setting(design.tree, path);
     if (!setting || !is_unlocked(challenge, open, design.placed, design.names)) continue;
-    gui::SettingField& field = fields.emplace_back(gui::fieldOf(
+    editing::SettingField& field = fields.emplace_back(editing::fieldOf(
         setting->parameter != nullptr ? *setting->parameter : Parameter{"", ParameterType::text, "", "", ""}));
     field.path = path;
-    field.value = gui::givenValue(design.tree, path).value_or("");
+    field.value = editing::givenValue(design.tree, path).value_or("");
     field.choices = open.values;
     // A form would also take free text.
     if (field.parameter.forms != nullptr) {

@@ -4,18 +4,18 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/design_settings.h"
-#include "core/form.h"
-#include "core/value_text.h"
-#include "editing/knob_values.h"
+#include "base/core/form.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
+#include "base/text/words.h"
+#include "parts/calls/policies.h"
 #include "scenario/document/yaml_nodes.h"
-#include "services/calls/policies.h"
+#include "scenario/editing/knob_values.h"
+#include "study/moves/design_settings.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/quantities.h"
 #include "teaching/challenge/trees.h"
-#include "text/quoted.h"
-#include "text/words.h"
 
 namespace orrery::challenge {
 
@@ -92,7 +92,7 @@ class NumberFinder {
 
   std::vector<FreeValue> find() && {
     for (const YamlEntry& group : child(after_, "system")->entries) {
-      const NodeKind* kind = gui::kindOfGroup(after_, group.key);
+      const NodeKind* kind = editing::kindOfGroup(after_, group.key);
       if (kind == nullptr || !differ_at(before_, after_, {"system", group.key}) ||
           is_fixed(challenge_, part_, group.key))
         continue;
@@ -127,7 +127,7 @@ class NumberFinder {
   }
 
   bool has_new_kind(const std::string& group) const {
-    return gui::kindOfGroup(before_, group) != gui::kindOfGroup(after_, group);
+    return editing::kindOfGroup(before_, group) != editing::kindOfGroup(after_, group);
   }
 
   void add_settings(const Spot& spot, const Parameters& declared) {
@@ -216,7 +216,7 @@ std::vector<FreeValue> free_values(const Challenge& challenge, const Part& part,
 
 std::vector<Parameter> declarations_at(const YamlNode& tree, const std::string& path) {
   const Spot spot = spot_of_path(path);
-  const NodeKind* kind = gui::kindOfGroup(tree, spot.group);
+  const NodeKind* kind = editing::kindOfGroup(tree, spot.group);
   const std::string prefix = prefix_of(spot);
   if (kind == nullptr || !path.starts_with(prefix)) return {};
   const std::string key = path.substr(prefix.size()), below = key + ".";

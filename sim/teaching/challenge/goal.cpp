@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "editing/knob_values.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/knob_values.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/quantities.h"
 #include "teaching/challenge/trees.h"
@@ -34,7 +34,7 @@ Goal::Goal(YamlNode wanted, Names own_names)
 bool Goal::has(const Spot& spot) const { return has_spot(normal, spot); }
 
 std::string Goal::value(const std::string& path, const Setting& setting) const {
-  return gui::givenValue(tree, path).value_or(value_or_default(expanded, path, setting));
+  return editing::givenValue(tree, path).value_or(value_or_default(expanded, path, setting));
 }
 
 void Goal::copy_value_to(YamlNode& other, const YamlPath& keys) const {
@@ -51,7 +51,8 @@ std::shared_ptr<const Goal> with_best_names(std::shared_ptr<const Goal> goal, co
     int candidates = 0;
     for (const YamlEntry& group : groups->entries) {
       const bool is_unclaimed = !has_spot(normal, {group.key}) || std::count(name + 1, added.end(), group.key) > 0;
-      if (!is_unclaimed || gui::kindOfGroup(before->expanded, group.key) != gui::kindOfGroup(normal, *name)) continue;
+      if (!is_unclaimed || editing::kindOfGroup(before->expanded, group.key) != editing::kindOfGroup(normal, *name))
+        continue;
       if (++candidates > kCandidatesMax) break;
       Goal renamed = with_exchange(*before, *name, group.key);
       if (distance(normal, renamed.normal) < distance(normal, goal->normal))

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "builder/references.h"
+#include "base/text/quoted.h"
+#include "base/text/replace.h"
+#include "study/builder/references.h"
 #include "teaching/challenge/trees.h"
-#include "text/quoted.h"
-#include "text/replace.h"
 
 namespace orrery::challenge {
 
@@ -26,9 +26,9 @@ void apply_exchange(std::string& name, const Exchange& names) {
 void apply_exchange(YamlNode& scenario, const Exchange& names) {
   // No valid name has an underscore.
   const std::string spare = "_exchanged_";
-  gui::renameGroup(scenario, names.second, spare);
-  gui::renameGroup(scenario, names.first, names.second);
-  gui::renameGroup(scenario, spare, names.first);
+  builder::renameGroup(scenario, names.second, spare);
+  builder::renameGroup(scenario, names.first, names.second);
+  builder::renameGroup(scenario, spare, names.first);
 }
 
 template <class Translate>

@@ -7,9 +7,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/form.h"
-#include "input/input_files.h"
-#include "kit/steps.h"
+#include "base/core/form.h"
+#include "base/input/input_files.h"
+#include "base/text/ascii.h"
+#include "base/text/quoted.h"
+#include "base/text/words.h"
+#include "parts/calls/policies.h"
+#include "parts/kit/steps.h"
 #include "patterns/registry.h"
 #include "patterns/unset_values.h"
 #include "scenario/document/yaml_edit.h"
@@ -23,10 +27,6 @@
 #include "scenario/system/read_calls.h"
 #include "scenario/system/read_steps.h"
 #include "scenario/system/system.h"
-#include "services/calls/policies.h"
-#include "text/ascii.h"
-#include "text/quoted.h"
-#include "text/words.h"
 
 namespace orrery::challenge {
 
@@ -225,7 +225,7 @@ class LoadedGroup {
   }
 
  private:
-  // The loader gives this default only to a store. services/server/call_plan.cpp applies it to the other services.
+  // The loader gives this default only to a store. parts/server/call_plan.cpp applies it to the other services.
   bool publishes_last(const Call& call) const {
     const auto target = std::ranges::find(groups_, call.target, &YamlEntry::key);
     const NodeKind* called = target != groups_.end() ? find_node_kind(text_at((*target)->value, "kind")) : nullptr;

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 #include "scenario/document/yaml_tree.h"
 
 namespace orrery::challenge {

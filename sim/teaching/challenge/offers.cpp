@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/catalogue.h"
+#include "base/text/quoted.h"
+#include "study/moves/catalogue.h"
 #include "teaching/challenge/trees.h"
-#include "text/quoted.h"
 
 namespace orrery::challenge {
 

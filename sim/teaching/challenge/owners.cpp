@@ -6,13 +6,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "base/text/quoted.h"
 #include "scenario/document/yaml_nodes.h"
 #include "teaching/challenge/freedom.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/quantities.h"
 #include "teaching/challenge/sample.h"
 #include "teaching/challenge/trees.h"
-#include "text/quoted.h"
 
 namespace orrery::challenge {
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <array>
 
-#include "core/value_text.h"
-#include "editing/knob_values.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
+#include "base/text/words.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/knob_values.h"
 #include "teaching/challenge/normal_form.h"
-#include "text/ascii.h"
-#include "text/words.h"
 
 namespace orrery::challenge {
 
@@ -58,7 +58,7 @@ bool is_between(const Parameter* declared, const std::string& value, const std::
 }
 
 std::string value_or_default(const YamlNode& tree, const std::string& path, const Setting& setting) {
-  return gui::givenValue(tree, path)
+  return editing::givenValue(tree, path)
       .value_or(setting.parameter != nullptr ? std::string(setting.parameter->default_text) : "");
 }
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
-#include "editing/yaml_patch.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/yaml_patch.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/steps.h"
 #include "teaching/challenge/trees.h"

@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/migration/migration.h"
 #include "teaching/challenge/edits.h"
-#include "text/ascii.h"
 
 namespace orrery::challenge {
 

@@ -5,20 +5,20 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/moves/instances.h"
-#include "core/value_text.h"
-#include "editing/knob_values.h"
-#include "editing/yaml_patch.h"
+#include "base/core/value_text.h"
+#include "base/text/replace.h"
 #include "run/bounds.h"
 #include "run/checks.h"
 #include "scenario/checks/invariant_names.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
+#include "scenario/editing/yaml_patch.h"
 #include "scenario/language/settings.h"
+#include "study/moves/instances.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/trees.h"
-#include "text/replace.h"
 
 namespace orrery::challenge {
 
@@ -42,7 +42,7 @@ std::vector<YamlNode> items_for(const Stage& stage, std::string_view key, const 
 }
 
 bool is_single(const YamlNode& tree, const std::string& group) {
-  return gui::givenValue(tree, fmt::format("system.{}.count", group)).value_or("1") == "1";
+  return editing::givenValue(tree, fmt::format("system.{}.count", group)).value_or("1") == "1";
 }
 
 // The failure of one machine stays that when the design adds others.

@@ -4,14 +4,14 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "editing/knob_values.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/knob_values.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/owners.h"
 #include "teaching/challenge/quantities.h"
 #include "teaching/challenge/trees.h"
-#include "text/quoted.h"
 
 namespace orrery::challenge {
 
@@ -153,7 +153,7 @@ void StepMaker::add_setting(const OpenSetting& open) {
   const auto setting = find_setting(system_.tree, open.path);
   if (!setting) return;
   // Writing a default can still add the section around it.
-  if (gui::givenValue(system_.tree, open.path) == goal_->value(open.path, *setting)) return;
+  if (editing::givenValue(system_.tree, open.path) == goal_->value(open.path, *setting)) return;
   std::vector<Step> steps = setting_steps(open, *setting, system_.tree, goal_);
   if (!steps.empty() && !is_unlocked(challenge_, open, placed_)) {
     refusals_[open.path] = "it needs " + needed_part_text(challenge_, open);

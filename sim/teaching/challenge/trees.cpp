@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
-#include "editing/yaml_patch.h"
+#include "base/core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/yaml_patch.h"
 #include "scenario/language/settings.h"
 
 namespace orrery::challenge {

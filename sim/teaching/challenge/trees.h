@@ -1,7 +1,7 @@
 // Scenarios as YAML trees: how they are changed, loaded and compared.
 #pragma once
 
-#include "analysis/moves/overrides.h"
+#include "study/moves/overrides.h"
 #include "teaching/challenge/challenge.h"
 
 namespace orrery::challenge {

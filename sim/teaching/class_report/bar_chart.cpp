@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/report/svg.h"
-#include "text/words.h"
-#include "text/wrapped_text.h"
+#include "base/text/words.h"
+#include "base/text/wrapped_text.h"
+#include "study/experiment/report/svg.h"
 
 namespace orrery::class_report {
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <regex>
 
+#include "base/text/quoted.h"
 #include "scenario/document/yaml_edit.h"
-#include "text/quoted.h"
 
 namespace orrery::class_report {
 

@@ -4,7 +4,7 @@
 
 #include <fmt/ranges.h>
 
-#include "input/input_report.h"
+#include "base/input/input_report.h"
 #include "teaching/class_report/html.h"
 #include "teaching/class_report/sections.h"
 

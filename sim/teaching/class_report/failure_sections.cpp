@@ -4,10 +4,10 @@
 
 #include <fmt/ranges.h>
 
+#include "base/text/ascii.h"
+#include "base/text/words.h"
 #include "teaching/class_report/html.h"
 #include "teaching/class_report/sections.h"
-#include "text/ascii.h"
-#include "text/words.h"
 
 namespace orrery::class_report {
 

@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "text/percent.h"
-#include "text/safe_text.h"
+#include "base/text/percent.h"
+#include "base/text/safe_text.h"
 
 namespace orrery::class_report {
 

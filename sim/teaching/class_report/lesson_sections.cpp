@@ -1,7 +1,7 @@
 // The answers to each question of the lessons.
 #include <algorithm>
 
-#include "input/input_report.h"
+#include "base/input/input_report.h"
 #include "teaching/class_report/html.h"
 #include "teaching/class_report/sections.h"
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "input/input_report.h"
+#include "base/input/input_report.h"
 #include "teaching/class_report/html.h"
 #include "teaching/class_report/sections.h"
 #include "teaching/exercise/grade_folder.h"

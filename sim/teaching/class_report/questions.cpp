@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "text/json.h"
-#include "text/text_encoding.h"
+#include "base/text/json.h"
+#include "base/text/text_encoding.h"
 
 namespace orrery::class_report {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 namespace orrery::class_report {
 

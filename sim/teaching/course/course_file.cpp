@@ -5,12 +5,12 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/slug.h"
 #include "scenario/document/check_form.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
-#include "text/slug.h"
 
 namespace orrery::teaching {
 

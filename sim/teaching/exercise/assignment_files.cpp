@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "output/digest.h"
+#include "base/output/digest.h"
+#include "base/text/safe_text.h"
 #include "teaching/exercise/grade_table.h"
-#include "text/safe_text.h"
 
 namespace orrery::exercise {
 

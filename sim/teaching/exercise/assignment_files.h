@@ -10,7 +10,7 @@
 
 #include <tl/expected.hpp>
 
-#include "output/output_folder.h"
+#include "base/output/output_folder.h"
 
 namespace orrery::exercise {
 

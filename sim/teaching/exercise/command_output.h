@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "text/shell_word.h"
+#include "base/text/shell_word.h"
 
 namespace orrery::exercise {
 

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "editing/yaml_patch.h"
+#include "base/text/ascii.h"
 #include "scenario/document/value_marks.h"
 #include "scenario/document/yaml_extent.h"
-#include "text/ascii.h"
+#include "scenario/editing/yaml_patch.h"
 
 namespace orrery::exercise {
 

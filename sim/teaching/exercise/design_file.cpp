@@ -1,9 +1,9 @@
 #include "teaching/exercise/design_file.h"
 
+#include "base/text/text_encoding.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/migration/migration.h"
-#include "text/text_encoding.h"
 
 namespace orrery::exercise {
 

@@ -8,14 +8,14 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "editing/knob_values.h"
+#include "base/text/ascii.h"
+#include "base/text/shell_word.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/knob_values.h"
 #include "teaching/challenge/freedom.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/owners.h"
 #include "teaching/challenge/trees.h"
-#include "text/ascii.h"
-#include "text/shell_word.h"
 
 namespace orrery::exercise {
 
@@ -198,11 +198,12 @@ class PartRecipes {
     };
     std::vector<std::string> settings;
     for (const challenge::FreeValue& free : free_values(challenge_, part, choice, base.tree, after))
-      if (gui::givenValue(after, free.path) &&
+      if (editing::givenValue(after, free.path) &&
           std::ranges::count(challenge_.settings, free.path, &challenge::OpenSetting::path) == 0)
         settings.push_back(short_path(free.path) + (free.most.empty() ? "" : " up to " + free.most));
     for (const challenge::OpenSetting& open : challenge_.settings)
-      if (const auto value = gui::givenValue(after, open.path); value && value != gui::givenValue(base.tree, open.path))
+      if (const auto value = editing::givenValue(after, open.path);
+          value && value != editing::givenValue(base.tree, open.path))
         settings.push_back(short_path(open.path) + " as under Settings");
     return settings;
   }

@@ -5,16 +5,16 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
-#include "editing/yaml_patch.h"
+#include "base/core/value_text.h"
+#include "base/text/shell_word.h"
 #include "scenario/document/check_form.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/yaml_patch.h"
 #include "scenario/library.h"
 #include "scenario/migration/migration.h"
 #include "scenario/stored_text.h"
 #include "teaching/exercise/revision.h"
-#include "text/shell_word.h"
 
 namespace orrery::exercise {
 

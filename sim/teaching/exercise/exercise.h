@@ -11,9 +11,9 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/seeds.h"
 #include "scenario/language/language.h"
 #include "scenario/loader.h"
+#include "study/experiment/seeds.h"
 #include "teaching/challenge/challenge.h"
 #include "teaching/exercise/catalog.h"
 

@@ -7,10 +7,10 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "text/ascii.h"
-#include "text/json.h"
-#include "text/safe_text.h"
-#include "text/words.h"
+#include "base/text/ascii.h"
+#include "base/text/json.h"
+#include "base/text/safe_text.h"
+#include "base/text/words.h"
 
 namespace orrery::exercise {
 

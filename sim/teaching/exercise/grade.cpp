@@ -4,16 +4,16 @@
 
 #include <fmt/format.h>
 
-#include "analysis/fuzz/shrink.h"
-#include "core/check.h"
-#include "kit/program_binding.h"
+#include "base/core/check.h"
+#include "base/text/ascii.h"
+#include "parts/kit/program_binding.h"
 #include "run/checks.h"
 #include "run/launch.h"
 #include "run/run.h"
+#include "study/fuzz/shrink.h"
 #include "teaching/challenge/stage.h"
 #include "teaching/exercise/stage_runs.h"
 #include "teaching/exercise/wrong_request.h"
-#include "text/ascii.h"
 
 namespace orrery::exercise {
 

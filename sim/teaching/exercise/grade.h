@@ -10,9 +10,9 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/fuzz/shrink.h"
 #include "run/request_name.h"
 #include "run/result.h"
+#include "study/fuzz/shrink.h"
 #include "teaching/challenge/design.h"
 #include "teaching/exercise/exercise.h"
 #include "teaching/exercise/sandbox.h"

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "engine/simgrid_module.h"
 #include "run/run.h"
 #include "teaching/challenge/failure.h"

@@ -7,14 +7,14 @@
 
 #include <fmt/format.h>
 
-#include "analysis/fuzz/example_file.h"
-#include "input/installation.h"
-#include "kit/program_binding.h"
-#include "output/digest.h"
+#include "base/input/installation.h"
+#include "base/output/digest.h"
+#include "base/text/safe_text.h"
+#include "parts/kit/program_binding.h"
+#include "study/fuzz/example_file.h"
 #include "teaching/exercise/feedback.h"
 #include "teaching/exercise/grade_report.h"
 #include "teaching/exercise/revision.h"
-#include "text/safe_text.h"
 
 namespace orrery::exercise {
 

@@ -14,7 +14,7 @@
 
 #include <tl/expected.hpp>
 
-#include "output/output_folder.h"
+#include "base/output/output_folder.h"
 #include "teaching/exercise/assignment_files.h"
 #include "teaching/exercise/grade.h"
 #include "teaching/exercise/grade_record.h"

@@ -6,10 +6,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "editing/knob_values.h"
-#include "input/installation.h"
-#include "output/digest.h"
+#include "base/input/installation.h"
+#include "base/output/digest.h"
+#include "base/text/json.h"
+#include "base/text/quoted.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/migration/migration.h"
 #include "scenario/migration/stored_names.h"
 #include "teaching/challenge/edits.h"
@@ -17,8 +19,6 @@
 #include "teaching/exercise/feedback.h"
 #include "teaching/exercise/grade_report.h"
 #include "teaching/exercise/revision.h"
-#include "text/json.h"
-#include "text/quoted.h"
 
 namespace orrery::exercise {
 
@@ -38,10 +38,10 @@ void add_setting_values(const YamlNode& map, const std::string& prefix, RecordJs
 
 // A student who leaves a free setting out has chosen its default.
 void add_chosen_defaults(const challenge::Challenge& challenge, const challenge::Design& design, RecordJson& values) {
-  std::vector<gui::SettingField> fields = challenge::open_fields(challenge, design);
+  std::vector<editing::SettingField> fields = challenge::open_fields(challenge, design);
   for (const challenge::Placed& placed : design.placed)
     std::ranges::move(challenge::fields_of(design, placed), std::back_inserter(fields));
-  for (const gui::SettingField& field : fields) {
+  for (const editing::SettingField& field : fields) {
     const std::string_view fallback = field.parameter.default_text;
     const std::string outer = field.path.substr(0, field.path.rfind('.'));
     // The settings of a section that is switched off have no value.
@@ -69,7 +69,7 @@ RecordJson written_values(const challenge::Challenge& challenge, const challenge
   RecordJson values = RecordJson::object();
   const YamlNode written = migration::current_tree(design.text);
   for (const challenge::OpenSetting& open : challenge.settings)
-    if (const auto value = gui::givenValue(written, design.names.own_path(open.path));
+    if (const auto value = editing::givenValue(written, design.names.own_path(open.path));
         value && open.path.starts_with(kSystem))
       values[open.path.substr(kSystem.size())] = *value;
   return values;

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "experiment/report/report.h"
-#include "text/json.h"
-#include "text/safe_text.h"
+#include "base/text/json.h"
+#include "base/text/safe_text.h"
+#include "study/experiment/report/report.h"
 
 namespace orrery::exercise {
 

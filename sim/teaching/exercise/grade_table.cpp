@@ -5,9 +5,9 @@
 
 #include <csv.h>
 
+#include "base/text/safe_text.h"
 #include "teaching/exercise/grade_report.h"
 #include "teaching/exercise/revision.h"
-#include "text/safe_text.h"
 
 namespace orrery::exercise {
 

@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "text/ascii.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
 
 namespace orrery::exercise {
 

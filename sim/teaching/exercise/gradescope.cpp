@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "input/installation.h"
-#include "output/digest.h"
+#include "base/input/installation.h"
+#include "base/output/digest.h"
 #include "teaching/exercise/command_output.h"
 #include "teaching/exercise/hand_out.h"
 #include "teaching/exercise/package.h"

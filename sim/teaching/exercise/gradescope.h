@@ -6,7 +6,7 @@
 
 #include <tl/expected.hpp>
 
-#include "output/output_file.h"
+#include "base/output/output_file.h"
 #include "teaching/exercise/exercise.h"
 
 namespace orrery::exercise {

@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "experiment/inputs.h"
-#include "kit/program_binding.h"
-#include "output/digest.h"
-#include "output/output_folder.h"
+#include "base/output/digest.h"
+#include "base/output/output_folder.h"
+#include "parts/kit/program_binding.h"
 #include "scenario/library.h"
+#include "study/experiment/inputs.h"
 #include "teaching/exercise/design_task.h"
 #include "teaching/exercise/revision.h"
 #include "teaching/exercise/student_copies.h"

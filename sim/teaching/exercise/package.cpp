@@ -11,7 +11,7 @@
 
 #include <fmt/format.h>
 
-#include "text/ascii.h"
+#include "base/text/ascii.h"
 
 namespace orrery::exercise {
 

@@ -8,7 +8,7 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
-#include "output/digest.h"
+#include "base/output/digest.h"
 #include "teaching/exercise/feedback.h"
 #include "teaching/exercise/gradebook.h"
 #include "teaching/exercise/revision.h"

@@ -7,16 +7,16 @@
 
 #include <fmt/format.h>
 
-#include "experiment/inputs.h"
-#include "input/installation.h"
-#include "output/digest.h"
+#include "base/input/installation.h"
+#include "base/output/digest.h"
+#include "base/text/ascii.h"
+#include "base/text/text_encoding.h"
+#include "base/text/words.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/migration/migration.h"
-#include "text/ascii.h"
-#include "text/text_encoding.h"
-#include "text/words.h"
+#include "study/experiment/inputs.h"
 
 namespace orrery::exercise {
 

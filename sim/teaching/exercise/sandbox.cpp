@@ -13,9 +13,9 @@
 
 #include <fmt/format.h>
 
-#include "experiment/trial.h"
-#include "input/installation.h"
-#include "kit/program_binding.h"
+#include "base/input/installation.h"
+#include "parts/kit/program_binding.h"
+#include "study/experiment/trial.h"
 #include "teaching/exercise/jail.h"
 
 namespace orrery::exercise {

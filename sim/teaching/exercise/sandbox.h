@@ -8,7 +8,7 @@
 
 #include <tl/expected.hpp>
 
-#include "output/temporary.h"
+#include "base/output/temporary.h"
 #include "teaching/exercise/command_output.h"
 
 namespace orrery::exercise {

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "text/ascii.h"
-#include "text/json.h"
-#include "text/quoted.h"
-#include "text/text_encoding.h"
+#include "base/text/ascii.h"
+#include "base/text/json.h"
+#include "base/text/quoted.h"
+#include "base/text/text_encoding.h"
 
 namespace orrery::exercise {
 

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
 
 namespace orrery::exercise {
 

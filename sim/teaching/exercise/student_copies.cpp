@@ -5,17 +5,17 @@
 
 #include <fmt/format.h>
 
-#include "experiment/inputs.h"
-#include "output/digest.h"
-#include "output/temporary.h"
+#include "base/output/digest.h"
+#include "base/output/temporary.h"
+#include "base/text/ascii.h"
+#include "base/text/text_encoding.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
 #include "scenario/stored_text.h"
+#include "study/experiment/inputs.h"
 #include "teaching/exercise/comments.h"
 #include "teaching/exercise/revision.h"
-#include "text/ascii.h"
-#include "text/text_encoding.h"
 
 namespace orrery::exercise {
 

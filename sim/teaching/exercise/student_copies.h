@@ -11,8 +11,8 @@
 
 #include <tl/expected.hpp>
 
-#include "input/input_files.h"
-#include "input/recognised_input.h"
+#include "base/input/input_files.h"
+#include "base/input/recognised_input.h"
 #include "teaching/exercise/exercise.h"
 
 namespace orrery::exercise {

@@ -11,14 +11,14 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kit/program_binding.h"
-#include "output/digest.h"
-#include "output/temporary.h"
+#include "base/output/digest.h"
+#include "base/output/temporary.h"
+#include "base/text/safe_text.h"
+#include "base/text/text_encoding.h"
+#include "parts/kit/program_binding.h"
 #include "scenario/document/text_file.h"
 #include "teaching/exercise/design_file.h"
 #include "teaching/exercise/jail.h"
-#include "text/safe_text.h"
-#include "text/text_encoding.h"
 
 namespace orrery::exercise {
 

@@ -9,10 +9,10 @@
 
 #include <fmt/format.h>
 
-#include "input/table.h"
-#include "output/digest.h"
+#include "base/input/table.h"
+#include "base/output/digest.h"
+#include "base/text/ascii.h"
 #include "teaching/exercise/grade_table.h"
-#include "text/ascii.h"
 
 namespace orrery::exercise {
 

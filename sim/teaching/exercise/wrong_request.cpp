@@ -7,14 +7,14 @@
 
 #include <fmt/format.h>
 
-#include "core/span.h"
-#include "kit/client_records.h"
-#include "kit/story_clock.h"
+#include "base/core/span.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/story_clock.h"
+#include "parts/metrics/read_ages.h"
+#include "parts/protocol/service_call.h"
+#include "parts/protocol/service_events.h"
 #include "run/expectation_text.h"
 #include "scenario/faults/fault_plan.h"
-#include "services/metrics/read_ages.h"
-#include "services/protocol/service_call.h"
-#include "services/protocol/service_events.h"
 
 namespace orrery::exercise {
 

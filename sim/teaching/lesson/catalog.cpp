@@ -5,7 +5,7 @@
 #include <optional>
 #include <tuple>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "teaching/catalog.h"

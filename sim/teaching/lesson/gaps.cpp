@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "base/text/quoted.h"
 #include "teaching/lesson/value.h"
-#include "text/quoted.h"
 
 namespace orrery::lesson {
 

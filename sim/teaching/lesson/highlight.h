@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "presentation/picture.h"
 #include "teaching/lesson/lesson.h"
+#include "view/picture.h"
 
 namespace orrery::lesson {
 

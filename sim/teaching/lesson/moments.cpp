@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "teaching/lesson/run_view.h"

@@ -7,13 +7,13 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "patterns/registry.h"
-#include "reference/check_terms.h"
 #include "scenario/document/check_form.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/migration/migration.h"
+#include "scenario/reference/check_terms.h"
 #include "teaching/catalog.h"
 #include "teaching/lesson/choices.h"
 #include "teaching/lesson/format.h"

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
 
 namespace orrery::lesson {

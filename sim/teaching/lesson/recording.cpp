@@ -6,12 +6,12 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "editing/changed_example.h"
-#include "presentation/requests/history_chart.h"
+#include "base/core/value_text.h"
 #include "run/launch.h"
 #include "run/run.h"
-#include "run_file/writer.h"
+#include "run/run_file/writer.h"
+#include "view/comparison/changed_example.h"
+#include "view/requests/history_chart.h"
 
 namespace orrery::lesson {
 
@@ -67,7 +67,7 @@ std::optional<LoadedRun> load_run(const RunPlan& plan, const std::string& direct
     report_load(reporter, plan.place, source.error());
     return std::nullopt;
   }
-  source->text = gui::withOriginalSetAside(*source, plan.options);
+  source->text = view::withOriginalSetAside(*source, plan.options);
   ParsedScenario parsed(*source);
   auto scenario = parsed.load(plan.options);
   if (!scenario) {

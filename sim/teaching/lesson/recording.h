@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "presentation/cards/content_reader.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 #include "scenario/loader.h"
+#include "view/cards/content_reader.h"
 
 namespace orrery::lesson {
 

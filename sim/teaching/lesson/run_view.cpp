@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "run/run_file/event_text.h"
 #include "run/state_text.h"
 #include "run/text_table.h"
-#include "run_file/event_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "teaching/lesson/setting_value.h"
 

@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "presentation/requests/history_chart.h"
-#include "presentation/scene/card_drawing.h"
+#include "base/core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/picture_name.h"
 #include "teaching/lesson/highlight.h"
+#include "view/requests/history_chart.h"
+#include "view/scene/card_drawing.h"
 
 namespace orrery::lesson {
 
@@ -95,7 +95,7 @@ std::string stage_summary(RecordedRun& run, const run_file::Frame& frame) {
     else if (i == 0 || nodes[i - 1].group != group)
       text += fmt::format(" {}.", scene::card_text(group, content.groups[group]));
   }
-  for (const gui::FaultSpan* fault : run.cards->marks().inForce(frame.event))
+  for (const view::FaultSpan* fault : run.cards->marks().inForce(frame.event))
     text += fmt::format(" Active fault: {}.", fault->text);
   return text;
 }

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 #include "teaching/lesson/value.h"
 
 namespace orrery::lesson {

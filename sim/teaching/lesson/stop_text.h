@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "run_file/frame.h"
+#include "run/run_file/frame.h"
 
 namespace orrery::lesson {
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/time.h"
-#include "kit/metric.h"
+#include "base/core/time.h"
+#include "parts/kit/metric.h"
 #include "scenario/diagnostics.h"
 
 namespace orrery::lesson {

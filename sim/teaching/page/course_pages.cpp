@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "export/lesson/lesson_page.h"
-#include "export/lesson/page_parts.h"
-#include "export/player_page.h"
-#include "reference/catalog.h"
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
+#include "scenario/reference/catalog.h"
+#include "teaching/page/lesson_page.h"
+#include "teaching/page/page_parts.h"
+#include "view/page/player_page.h"
 
 namespace orrery {
 

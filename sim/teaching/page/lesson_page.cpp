@@ -1,5 +1,5 @@
 // player/lesson/types.js describes the data. Speaker notes and the lesson's path are not part of it.
-#include "export/lesson/lesson_page.h"
+#include "teaching/page/lesson_page.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "export/lesson/page_parts.h"
-#include "export/page/scene.h"
-#include "export/player_page.h"
-#include "presentation/patterns/emblems.h"
-#include "presentation/scene/layout.h"
+#include "teaching/page/page_parts.h"
+#include "teaching/page/scene.h"
+#include "view/page/player_page.h"
+#include "view/patterns/emblems.h"
+#include "view/scene/layout.h"
 
 namespace orrery {
 

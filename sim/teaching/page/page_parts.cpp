@@ -1,10 +1,10 @@
-#include "export/lesson/page_parts.h"
+#include "teaching/page/page_parts.h"
 
 #include <fmt/format.h>
 
-#include "export/page/theme_style.h"
-#include "reference/lookup.h"
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
+#include "scenario/reference/lookup.h"
+#include "view/page/theme_style.h"
 
 namespace orrery::page {
 

@@ -4,9 +4,9 @@
 #include <string>
 #include <string_view>
 
-#include "reference/entry.h"
+#include "base/text/slug.h"
+#include "scenario/reference/entry.h"
 #include "teaching/lesson/catalog.h"
-#include "text/slug.h"
 
 namespace orrery::page {
 

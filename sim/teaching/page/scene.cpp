@@ -1,4 +1,4 @@
-#include "export/page/scene.h"
+#include "teaching/page/scene.h"
 
 #include <algorithm>
 #include <functional>
@@ -7,11 +7,11 @@
 #include <optional>
 #include <set>
 
-#include "presentation/followed.h"
-#include "presentation/requests/history_chart.h"
+#include "run/run_file/cut_copy.h"
 #include "run/tone_text.h"
-#include "run_file/cut_copy.h"
 #include "teaching/lesson/highlight.h"
+#include "view/followed.h"
+#include "view/requests/history_chart.h"
 
 namespace orrery::page {
 
@@ -33,21 +33,21 @@ std::vector<Instant> instants_between(Instant from, Instant to, std::size_t coun
 }
 
 // The messages that lead to the stop and to the last narrated events.
-std::vector<gui::FollowedMessage> messages_to_follow(const scene::ContentReader& reader, const lesson::Scene& scene,
-                                                     const std::vector<run_file::Note>& notes) {
+std::vector<view::FollowedMessage> messages_to_follow(const scene::ContentReader& reader, const lesson::Scene& scene,
+                                                      const std::vector<run_file::Note>& notes) {
   if (scene.from_ns >= scene.time_ns || scene.event == 0) return {};
   std::set<RecordId> moments{RecordId{scene.event}};
   for (const run_file::Note& note : notes) moments.insert(note.event);
-  gui::EventBlocks blocks(reader.file());
-  gui::Hidden hidden;
+  view::EventBlocks blocks(reader.file());
+  view::Hidden hidden;
   if (const Scenario* scenario = reader.scenario())
     hidden.insert(scenario->show.hide.begin(), scenario->show.hide.end());
-  std::vector<gui::FollowedMessage> messages;
+  std::vector<view::FollowedMessage> messages;
   for (const RecordId moment : moments)
-    for (const gui::FollowedMessage& message : gui::followedAround(blocks, moment, Duration(), hidden).messages)
+    for (const view::FollowedMessage& message : view::followedAround(blocks, moment, Duration(), hidden).messages)
       if (message.arrives > start_of(scene) && message.sent < stop_of(scene)) messages.push_back(message);
-  std::ranges::sort(messages, {}, &gui::FollowedMessage::ends);
-  messages.erase(std::ranges::unique(messages, {}, &gui::FollowedMessage::ends).begin(), messages.end());
+  std::ranges::sort(messages, {}, &view::FollowedMessage::ends);
+  messages.erase(std::ranges::unique(messages, {}, &view::FollowedMessage::ends).begin(), messages.end());
   constexpr std::ptrdiff_t kMost = 60;
   if (std::ssize(messages) > kMost) messages.erase(messages.begin(), messages.end() - kMost);
   return messages;
@@ -101,7 +101,7 @@ void SceneWriter::add_stop(const lesson::Scene& scene, const std::vector<scene::
   lesson::Highlight highlight = scene.highlight;
   if (const auto event = file_.event(RecordId{highlight.event}); event && event->record.node != kNoNode) {
     const Record& marked = event->record;
-    if (gui::isMessage(marked.kind))
+    if (view::isMessage(marked.kind))
       overlay.hops = {{.ends = marked.id,
                        .from = marked.peer,
                        .to = marked.node,
@@ -130,12 +130,12 @@ Json SceneWriter::stage(const SceneOrder& order, const std::vector<run_file::Not
   sampling.watched = [&](Instant time) {
     return kPlaybackMs * (time - sampling.begin).seconds() / std::max(1e-9, (sampling.end - sampling.begin).seconds());
   };
-  for (const gui::FollowedMessage& message : messages_to_follow(cards_->reader(), scene, notes))
+  for (const view::FollowedMessage& message : messages_to_follow(cards_->reader(), scene, notes))
     sampling.slow.insert(sampling.slow.begin(), {message.sent, message.arrives - message.sent});
   Json json = scene_frames_json(*cards_, sampling, std::bind_front(&SceneWriter::frame_at, this, scene), shapes_);
   add_stop(scene, sampling.views, json);
   json["followed"] = Json::array();
-  for (const gui::TimeSpan& span : sampling.slow)
+  for (const view::TimeSpan& span : sampling.slow)
     json["followed"].push_back({span.from.nanoseconds(), span.to().nanoseconds()});
   return json;
 }

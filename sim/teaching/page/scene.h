@@ -8,8 +8,8 @@
 
 #include <tl/expected.hpp>
 
-#include "export/page/scene_frames.h"
 #include "teaching/lesson/lesson.h"
+#include "view/page/scene_frames.h"
 
 namespace orrery::page {
 

@@ -1,15 +1,15 @@
-#include "editing/action_time.h"
+#include "view/actions/action_time.h"
 
 #include <algorithm>
 
-#include "core/value_text.h"
-#include "editing/admin_commands.h"
-#include "editing/breaks.h"
-#include "editing/supervised_groups.h"
-#include "faults/heal.h"
-#include "run_file/closing.h"
+#include "base/core/value_text.h"
+#include "engine/faults/heal.h"
+#include "run/run_file/closing.h"
+#include "scenario/editing/supervised_groups.h"
+#include "view/actions/admin_commands.h"
+#include "view/actions/breaks.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -88,8 +88,8 @@ std::vector<std::string> targetsOf(const Fault& fault) {
 Duration timeNeeded(const Scenario& scenario, const Fault& fault) {
   const Duration aftermath = std::max(usualDurationIn(scenario, targetsOf(fault)), scenario.run_for / 2);
   if (fault.verb->needs_supervisor)
-    return fault.schedule.lasts.value_or(Duration()) + supervisorTimes(scenario, targetsOf(fault).front()).rollout +
-           scenario.run_for / 5;
+    return fault.schedule.lasts.value_or(Duration()) +
+           editing::supervisorTimes(scenario, targetsOf(fault).front()).rollout + scenario.run_for / 5;
   if (fault.verb->takes == nullptr) return fault.schedule.lasts.value_or(Duration()) + aftermath;
   const auto nodes = std::ranges::count(scenario.placements, targetsOf(fault).front(), &Scenario::Placement::group);
   return fault.verb->takes(std::max<std::size_t>(1, static_cast<std::size_t>(nodes)), fault.options) + aftermath;
@@ -106,7 +106,7 @@ Duration reactionTime(const Scenario& scenario, const std::vector<std::string>& 
   Duration longest;
   for (const GroupSpec& group : system_of(scenario.groups.front().values).groups()) {
     if (isTarget(group.name))
-      longest = std::max({longest, takeoverTime(group), supervisorTimes(scenario, group.name).detection});
+      longest = std::max({longest, takeoverTime(group), editing::supervisorTimes(scenario, group.name).detection});
     for (const Call& call : group.values.calls())
       if (isTarget(call.target)) longest = std::max(longest, patienceOf(call, scenario.run_for));
   }
@@ -132,4 +132,4 @@ std::vector<std::string> overridesOfAction(const run_file::RunFile& file, std::v
   return overridesWith(file, settings, faults, at);
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

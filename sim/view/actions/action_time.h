@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 #include "scenario/scenario.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // The longest wait before the system reacts to a failure of these nodes or groups: an election timeout, a session or a
 // caller's timeout. These are the durations that are declared to bear on stalls.
@@ -21,4 +21,4 @@ Duration usualDuration(const run_file::RunFile& file, const std::vector<std::str
 std::vector<std::string> overridesOfAction(const run_file::RunFile& file, std::vector<std::string> settings,
                                            const std::vector<std::string>& faults, Instant at);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,4 +1,4 @@
-#include "editing/admin_commands.h"
+#include "view/actions/admin_commands.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -6,15 +6,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "faults/command_offers.h"
-#include "faults/heal.h"
+#include "engine/faults/command_offers.h"
+#include "engine/faults/heal.h"
+#include "parts/calls/policies.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/faults/read_configuration.h"
 #include "scenario/loader.h"
-#include "services/calls/policies.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -198,7 +198,8 @@ class CommandFinder {
           if ((!isOfSubject && call.target != name) || policy.type == ParameterType::section ||
               is_fixed_policy(policy.path))
             continue;
-          SettingField& field = command.asks.emplace_back(fieldOf(policy, fmt::format("calls.{}.", call.target)));
+          editing::SettingField& field =
+              command.asks.emplace_back(editing::fieldOf(policy, fmt::format("calls.{}.", call.target)));
           // An empty field changes nothing, so its hint is the scenario's value.
           field.isMain = call.policies.has(policy.path) && !call.policies.text(policy.path).empty() &&
                          call.policies.text(policy.path) != policy.default_text;
@@ -211,7 +212,7 @@ class CommandFinder {
     bool isComplete = true;
     for (const Parameter& option : *one.verb.options) {
       if (command.faults.back().find(fmt::format(", {}: ", option.path)) != std::string::npos) continue;
-      command.asks.push_back(fieldOf(option));
+      command.asks.push_back(editing::fieldOf(option));
       isComplete = isComplete && !option.default_text.empty();
     }
     if (isComplete) command.asks.clear();
@@ -324,7 +325,7 @@ class CommandFinder {
 
 }  // namespace
 
-AdminCommand AdminCommand::answered(const std::vector<SettingChange>& answers) const {
+AdminCommand AdminCommand::answered(const std::vector<editing::SettingChange>& answers) const {
   AdminCommand command{label, heading, faults, settings};
   std::vector<std::string> options;
   for (const auto& [path, yaml] : answers)
@@ -401,4 +402,4 @@ std::string errorOfOverrides(const run_file::RunFile& file, const std::vector<st
   return scenario ? "" : scenario.error();
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

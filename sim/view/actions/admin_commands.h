@@ -1,26 +1,26 @@
 // The admin commands that apply to a node, a group or a row at one moment of a run, from the offers that their verbs
-// declare (faults/command_offers.h). Without Qt.
+// declare (engine/faults/command_offers.h). Without Qt.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "editing/setting_field.h"
-#include "presentation/marks.h"
-#include "presentation/picture.h"
+#include "scenario/editing/setting_field.h"
 #include "scenario/scenario.h"
+#include "view/marks.h"
+#include "view/picture.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct AdminCommand {
   std::string label;
-  std::string heading = {};                // shared by commands that belong in one submenu; empty: none
-  std::vector<std::string> faults = {};    // each without its time: "add-shard: shard-4"
-  std::vector<std::string> settings = {};  // "path=value": what makes room for a new node
-  std::vector<SettingField> asks = {};     // options of the last fault that the user has to give
-  bool asksPolicies = false;               // they go into its `set`
+  std::string heading = {};                      // shared by commands that belong in one submenu; empty: none
+  std::vector<std::string> faults = {};          // each without its time: "add-shard: shard-4"
+  std::vector<std::string> settings = {};        // "path=value": what makes room for a new node
+  std::vector<editing::SettingField> asks = {};  // options of the last fault that the user has to give
+  bool asksPolicies = false;                     // they go into its `set`
 
-  AdminCommand answered(const std::vector<SettingChange>& answers) const;
+  AdminCommand answered(const std::vector<editing::SettingChange>& answers) const;
 };
 
 // What the commands depend on. The functions below may throw SqliteError.
@@ -44,4 +44,4 @@ tl::expected<Scenario, std::string> scenarioWith(const run_file::RunFile& file,
 // Why the run's scenario is invalid with these overrides; empty if it is valid.
 std::string errorOfOverrides(const run_file::RunFile& file, const std::vector<std::string>& overrides);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

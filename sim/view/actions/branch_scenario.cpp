@@ -1,15 +1,15 @@
-#include "editing/branch_scenario.h"
+#include "view/actions/branch_scenario.h"
 
 #include <fmt/format.h>
 
-#include "editing/knob_values.h"
+#include "scenario/editing/knob_values.h"
 
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/idle_removal.h"
 #include "scenario/loader.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -38,7 +38,7 @@ EditedText withFault(const std::string& text, const std::string& id, const std::
 EditedText withOverride(const std::string& text, const std::string& variant, const std::string& path,
                         const std::string& value) {
   const std::string prefix = fmt::format("{}.", kFaultList);
-  const EditedText changed = withSetting(text, variant, path, value);
+  const EditedText changed = editing::withSetting(text, variant, path, value);
   // A fault that the text does not have yet.
   return !changed && path.starts_with(prefix) ? withFault(text, path.substr(prefix.size()), value) : changed;
 }
@@ -65,4 +65,4 @@ EditedText scenarioOfBranch(const run_file::Head& head) {
   return isValid(own) ? own : text;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -3,10 +3,10 @@
 
 #include <string>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 #include "scenario/document/yaml_edit.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // The text with one fault more at the end of its list; `fault` is a map such as "{ at: 2s, crash: server-1 }".
 EditedText withFault(const std::string& text, const std::string& id, const std::string& fault);
@@ -20,4 +20,4 @@ EditedText withSeed(const std::string& text, std::uint64_t seed);
 // they would make another invalid, as a fault does on a node that it lacks.
 EditedText scenarioOfBranch(const run_file::Head& head);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

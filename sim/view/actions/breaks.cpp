@@ -1,4 +1,4 @@
-#include "editing/breaks.h"
+#include "view/actions/breaks.h"
 
 #include <algorithm>
 #include <set>
@@ -6,13 +6,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
-#include "editing/supervised_groups.h"
+#include "base/core/value_text.h"
+#include "parts/deployment/deployment_settings.h"
 #include "patterns/registry.h"
-#include "run_file/closing.h"
-#include "services/deployment/deployment_settings.h"
+#include "run/run_file/closing.h"
+#include "scenario/editing/supervised_groups.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -57,8 +57,8 @@ void addRollouts(std::vector<Break>& all, const run_file::RunFile& file, const r
   if (!scenario) return;
   const auto group = std::ranges::find(scenario->groups, file.info().nodes[index(node)].group, &Group::name);
   if (group == scenario->groups.end() || !deployment::is_supervised(group->values)) return;
-  all.push_back({"Rolling &update", "rolling update of " + group->name, {rolloutFault(*group)}, false});
-  all.push_back({"Roll out a &bad version", "bad version of " + group->name, {badVersionFault(*group)}, false});
+  all.push_back({"Rolling &update", "rolling update of " + group->name, {editing::rolloutFault(*group)}, false});
+  all.push_back({"Roll out a &bad version", "bad version of " + group->name, {editing::badVersionFault(*group)}, false});
   const Marks marks(file);
   const auto isEarlierUpdate = [&](const FaultSpan& fault) {
     return fault.verb == kRollingUpdateVerb.id() && fault.began <= frame.event && !fault.hit.empty() &&
@@ -191,4 +191,4 @@ std::vector<Break> breaksOfCut(const LineSides& sides, Duration lasts) {
   return {forAWhile, toEnd, oneWay, otherWay};
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

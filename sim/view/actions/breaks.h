@@ -7,15 +7,15 @@
 #include <utility>
 #include <vector>
 
-#include "core/time.h"
-#include "kit/node_kind.h"
-#include "presentation/marks.h"
-#include "presentation/picture.h"
-#include "presentation/stage_sides.h"
-#include "run_file/frame.h"
-#include "run_file/run_file.h"
+#include "base/core/time.h"
+#include "parts/kit/node_kind.h"
+#include "run/run_file/frame.h"
+#include "run/run_file/run_file.h"
+#include "view/marks.h"
+#include "view/picture.h"
+#include "view/stage_sides.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // One thing to do, as a menu offers it.
 struct Break {
@@ -51,4 +51,4 @@ std::vector<Break> breaksOfLink(const std::string& from, const std::string& to);
 // Of a line drawn across the stage.
 std::vector<Break> breaksOfCut(const LineSides& sides, Duration lasts);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,11 +1,11 @@
-#include "editing/card_places.h"
+#include "view/actions/card_places.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-namespace orrery::gui {
+namespace orrery::view {
 
 EditedText withPlaces(const std::string& text, const CardPlaces& places) {
   const auto percent = [](double share) { return std::round(1000 * std::clamp(share, 0.0, 1.0)) / 10; };
@@ -37,4 +37,4 @@ Vec2 freePlace(Vec2 wish, Vec2 size, std::span<const scene::Rect> cards) {
   return best;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

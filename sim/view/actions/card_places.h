@@ -3,11 +3,11 @@
 
 #include <span>
 
-#include "presentation/scene/scene.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/scenario.h"
+#include "view/scene/scene.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // Sets these entries of `show.places`, clamped to the stage, and keeps the others.
 EditedText withPlaces(const std::string& text, const CardPlaces& places);
@@ -16,4 +16,4 @@ EditedText withPlaces(const std::string& text, const CardPlaces& places);
 // is no such place, the one with the least overlap. All lengths are shares of the stage.
 Vec2 freePlace(Vec2 wish, Vec2 size, std::span<const scene::Rect> cards);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

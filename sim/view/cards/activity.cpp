@@ -1,4 +1,4 @@
-#include "presentation/cards/activity.h"
+#include "view/cards/activity.h"
 
 #include <algorithm>
 #include <bit>
@@ -91,7 +91,7 @@ LinkActivity Activity::between(std::span<const NodeId> callers, std::span<const 
   return sum;
 }
 
-ActivityReader::ActivityReader(const run_file::RunFile& file, const gui::Marks& marks, const SystemGraph* system)
+ActivityReader::ActivityReader(const run_file::RunFile& file, const view::Marks& marks, const SystemGraph* system)
     : file_(file), marks_(marks), system_(system), observations_(file, system) {}
 
 const Activity& ActivityReader::at(const run_file::Frame& frame) {
@@ -123,12 +123,12 @@ Instant ActivityReader::latest_change(const run_file::Frame& frame, Instant earl
   constexpr std::int64_t kRoleChangesMax = 12;
   Instant change = earliest, role_change = earliest;
   std::int64_t role_changes = 0;
-  const std::vector<gui::Mark>& marks = marks_.all();
-  for (auto mark = std::make_reverse_iterator(std::ranges::upper_bound(marks, frame.event, {}, &gui::Mark::event));
+  const std::vector<view::Mark>& marks = marks_.all();
+  for (auto mark = std::make_reverse_iterator(std::ranges::upper_bound(marks, frame.event, {}, &view::Mark::event));
        mark != marks.rend() && mark->time > earliest; ++mark) {
-    const bool is_role = mark->kind == gui::MarkKind::role;
+    const bool is_role = mark->kind == view::MarkKind::role;
     if (is_role && role_changes++ == 0) role_change = mark->time;
-    if (mark->kind == gui::MarkKind::fault || mark->kind == gui::MarkKind::faultOver ||
+    if (mark->kind == view::MarkKind::fault || mark->kind == view::MarkKind::faultOver ||
         (is_role && mark->tone == Tone::in_charge))
       change = std::max(change, mark->time);
   }

@@ -8,11 +8,11 @@
 #include <utility>
 #include <vector>
 
-#include "presentation/cards/endings.h"
-#include "presentation/cards/hung_calls.h"
-#include "presentation/cards/observations.h"
-#include "presentation/marks.h"
-#include "run_file/frame.h"
+#include "run/run_file/frame.h"
+#include "view/cards/endings.h"
+#include "view/cards/hung_calls.h"
+#include "view/cards/observations.h"
+#include "view/marks.h"
 
 namespace orrery::scene {
 
@@ -80,7 +80,7 @@ void count_spans(Activity& activity, const run_file::RunFile& file, const System
 // Refers to its arguments, which must outlive it, and may throw SqliteError.
 class ActivityReader {
  public:
-  ActivityReader(const run_file::RunFile& file, const gui::Marks& marks, const SystemGraph* system);
+  ActivityReader(const run_file::RunFile& file, const view::Marks& marks, const SystemGraph* system);
 
   // The window is that of activity_window(), and advances in steps so that its figures can be read. If requests are
   // sparse, it is up to three times as long and ends at the playhead. Valid until a call for another frame.
@@ -94,7 +94,7 @@ class ActivityReader {
   void count_records(Activity& activity);
 
   const run_file::RunFile& file_;
-  const gui::Marks& marks_;
+  const view::Marks& marks_;
   const SystemGraph* system_;
   ObservationReader observations_;
   Activity stepped_, sparse_;

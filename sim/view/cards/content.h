@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "core/message.h"
-#include "presentation/picture.h"
+#include "base/core/message.h"
+#include "view/picture.h"
 
 namespace orrery::scene {
 

@@ -1,15 +1,15 @@
-#include "presentation/cards/content_reader.h"
+#include "view/cards/content_reader.h"
 
 #include <algorithm>
 
-#include "core/life_cycle.h"
+#include "base/core/life_cycle.h"
+#include "parts/protocol/service_events.h"
 #include "patterns/registry.h"
-#include "presentation/cards/generic_content.h"
-#include "presentation/claim/claim.h"
-#include "presentation/deployments.h"
-#include "presentation/record_feed.h"
-#include "run_file/closing.h"
-#include "services/protocol/service_events.h"
+#include "run/run_file/closing.h"
+#include "view/cards/generic_content.h"
+#include "view/claim/claim.h"
+#include "view/deployments.h"
+#include "view/record_feed.h"
 
 namespace orrery::scene {
 
@@ -57,13 +57,13 @@ std::map<NodeId, run_file::InstanceState> instances_at(const run_file::RunFile& 
 }
 
 // Those in force. Nothing can recover from a fault that ends with the run, so the last frame still shows it.
-std::vector<const gui::FaultSpan*> shown_faults(const run_file::RunFile& file, const gui::Marks& marks,
-                                                const run_file::Frame& frame) {
-  std::vector<const gui::FaultSpan*> faults = marks.inForce(frame.event);
-  for (const gui::FaultSpan& fault : marks.faults())
+std::vector<const view::FaultSpan*> shown_faults(const run_file::RunFile& file, const view::Marks& marks,
+                                                 const run_file::Frame& frame) {
+  std::vector<const view::FaultSpan*> faults = marks.inForce(frame.event);
+  for (const view::FaultSpan& fault : marks.faults())
     if (fault.to == file.info().end && fault.from < file.info().end && fault.ended <= frame.event)
       faults.push_back(&fault);
-  std::ranges::sort(faults, {}, &gui::FaultSpan::began);
+  std::ranges::sort(faults, {}, &view::FaultSpan::began);
   return faults;
 }
 

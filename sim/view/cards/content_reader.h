@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "presentation/cards/content.h"
-#include "presentation/marks.h"
 #include "scenario/scenario.h"
+#include "view/cards/content.h"
+#include "view/marks.h"
 
 namespace orrery::scene {
 
@@ -22,7 +22,7 @@ inline bool has_own_claim(const Scenario& scenario) { return scenario.show.claim
 // All of these outlive the contributors.
 struct RunInput {
   const run_file::RunFile& file;
-  const gui::Marks& marks;
+  const view::Marks& marks;
   const Scenario& scenario;
   const SystemGraph& system;
   ActivityReader* activity = nullptr;  // the measured rates that the generic content shows
@@ -53,7 +53,7 @@ class ContentReader {
   Content at(const run_file::Frame& frame);
 
   const run_file::RunFile& file() const { return file_; }
-  const gui::Marks& marks() const { return marks_; }
+  const view::Marks& marks() const { return marks_; }
   // nullptr if this version cannot read the run's scenario. The cards then show only what their kinds declare.
   const Scenario* scenario() const { return scenario_ ? &*scenario_ : nullptr; }
 
@@ -62,7 +62,7 @@ class ContentReader {
   void read_system();
 
   const run_file::RunFile& file_;
-  gui::Marks marks_;
+  view::Marks marks_;
   std::optional<Scenario> scenario_;
   std::unique_ptr<Generic> generic_;
   std::vector<std::unique_ptr<Contributor>> contributors_;

@@ -3,13 +3,13 @@
 
 #include <fmt/format.h>
 
-#include "presentation/cards/generic_content.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/theme.h"
+#include "parts/calls/breaker/breaker_events.h"
+#include "parts/protocol/service_events.h"
+#include "run/run_file/looks.h"
 #include "run/state_text.h"
-#include "run_file/looks.h"
-#include "services/calls/breaker/breaker_events.h"
-#include "services/protocol/service_events.h"
+#include "view/cards/generic_content.h"
+#include "view/cards/phrases.h"
+#include "view/theme.h"
 
 namespace orrery::scene {
 

@@ -1,11 +1,11 @@
-#include "presentation/cards/endings.h"
+#include "view/cards/endings.h"
 
 #include <algorithm>
 #include <numeric>
 
-#include "core/check.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies/failure.h"
+#include "base/core/check.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies/failure.h"
 
 namespace orrery::scene {
 

@@ -7,8 +7,8 @@
 #include <set>
 #include <utility>
 
-#include "core/flat_table.h"
-#include "run_file/run_file.h"
+#include "base/core/flat_table.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::scene {
 

@@ -7,12 +7,12 @@
 
 #include <fmt/format.h>
 
-#include "core/life_cycle.h"
-#include "faults/fault.h"
-#include "presentation/cards/generic_content.h"
-#include "presentation/cards/partition_words.h"
-#include "presentation/cards/phrases.h"
-#include "services/deployment/deployment_events.h"
+#include "base/core/life_cycle.h"
+#include "engine/faults/fault.h"
+#include "parts/deployment/deployment_events.h"
+#include "view/cards/generic_content.h"
+#include "view/cards/partition_words.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::scene {
 
@@ -24,12 +24,12 @@ struct FaultPhrases {
 };
 
 // The narration stands in for a sentence that needs the options.
-bool lacks_options(const gui::FaultSpan& fault) {
+bool lacks_options(const view::FaultSpan& fault) {
   const FaultVerb* verb = find_general_verb(fault.verb);
   return fault.options.empty() && verb != nullptr && verb->options != &kNoOptions;
 }
 
-FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultSpan& fault) {
+FaultPhrases node_fault_phrases(const run_file::RunFile& file, const view::FaultSpan& fault) {
   const std::string_view verb = file.name(fault.verb);
   if (lacks_options(fault)) return {"Active fault: " + fault.text};
   const std::string who = fault.hitZone.empty()
@@ -80,7 +80,7 @@ FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultS
   return {};
 }
 
-FaultPhrases link_fault_phrases(const CardInput& input, gui::FaultSpan fault) {
+FaultPhrases link_fault_phrases(const CardInput& input, view::FaultSpan fault) {
   const run_file::RunFile& file = input.file;
   for (std::vector<NodeId>* side : {&fault.fromSide, &fault.toSide})
     std::erase_if(*side, [&](NodeId node) { return input.state(node).vacant; });
@@ -109,7 +109,7 @@ FaultPhrases link_fault_phrases(const CardInput& input, gui::FaultSpan fault) {
           {fmt::format("{} {}", fault.option("probability"), what), verb == "loss" ? Ink::refusing : Ink::slow}};
 }
 
-void add_walls(const CardInput& input, const gui::FaultSpan& fault, Content& content) {
+void add_walls(const CardInput& input, const view::FaultSpan& fault, Content& content) {
   if (fault.verb != kIsolateVerb.id())
     return content.walls.push_back({fault.fromSide, fault.toSide, fault.bothWays, !fault.fromZone.empty()});
   const bool is_inward = fault.fromSide != fault.hit;
@@ -122,7 +122,7 @@ void add_walls(const CardInput& input, const gui::FaultSpan& fault, Content& con
   }
 }
 
-void add_link_notes(const CardInput& input, const gui::FaultSpan& fault, const Text& label, Content& content) {
+void add_link_notes(const CardInput& input, const view::FaultSpan& fault, const Text& label, Content& content) {
   const auto members = [](const CardGroup& group, std::vector<NodeId> side) {
     std::erase_if(side, [&](NodeId node) { return node < group.nodes.front() || node > group.nodes.back(); });
     return side;
@@ -148,7 +148,7 @@ bool is_held_down(const CardInput& input, NodeId node) {
   if (instance.phase == vacant) return false;
   if ((instance.phase == ready || instance.phase == not_ready) && !instance.is_booting) return true;
   if (instance.phase == backing_off && instance.restart_due() < input.frame.time) return true;
-  return std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
+  return std::ranges::any_of(input.faults, [&](const view::FaultSpan* fault) {
     // Each verb that ends a process has the option `disk`. A later start shows that the fault no longer holds it.
     return !fault->option("disk").empty() && std::ranges::count(fault->hit, node) > 0 &&
            (fault->verb == name_id("crash") || instance.phase == not_ready) &&
@@ -160,12 +160,12 @@ Stop why_stopped(const CardInput& input, NodeId node) {
   const run_file::NodeState& state = input.state(node);
   if (state.up) return state.paused ? Stop::paused : Stop::none;
   if (input.instances.contains(node)) return is_held_down(input, node) ? Stop::down : Stop::none;
-  const auto hits = [&](const gui::FaultSpan* fault) { return std::ranges::count(fault->hit, node) > 0; };
+  const auto hits = [&](const view::FaultSpan* fault) { return std::ranges::count(fault->hit, node) > 0; };
   return state.since > Instant::start() || std::ranges::any_of(input.faults, hits) ? Stop::down : Stop::not_started;
 }
 
 bool has_lost_disk(const CardInput& input, NodeId node) {
-  return !input.state(node).up && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
+  return !input.state(node).up && std::ranges::any_of(input.faults, [&](const view::FaultSpan* fault) {
     return std::ranges::count(fault->hit, node) > 0 && fault->option("disk") == "lose";
   });
 }
@@ -194,7 +194,7 @@ void mark_stopped(Card& card, Stop why) {
   card.state.fact = why == Stop::down ? Fact::down : Fact::other;
 }
 
-bool is_rolling(const gui::FaultSpan& fault) { return fault.verb == name_id("rolling-restart"); }
+bool is_rolling(const view::FaultSpan& fault) { return fault.verb == name_id("rolling-restart"); }
 
 // Says each sentence once, about the group of the node.
 void say_fault(const CardInput& input, const std::string& sentence, NodeId node, Content& content) {
@@ -205,7 +205,7 @@ void say_fault(const CardInput& input, const std::string& sentence, NodeId node,
 
 void say_stopped_nodes(const CardInput& input, Content& content) {
   std::set<NodeId> in_down_zones;
-  for (const gui::FaultSpan* fault : input.faults) {
+  for (const view::FaultSpan* fault : input.faults) {
     // Each verb that ends all processes of a zone has the option `disk`.
     if (fault->hitZone.empty() || fault->hit.empty() || fault->option("disk").empty()) continue;
     if (std::ranges::any_of(fault->hit, [&](NodeId node) { return input.state(node).up; })) continue;
@@ -221,7 +221,7 @@ void say_stopped_nodes(const CardInput& input, Content& content) {
                     [&](NodeId node) { return why_stopped(input, node) != why || in_down_zones.contains(node); });
       if (nodes.empty()) continue;
       const auto is_wiped = [&](NodeId node) { return has_lost_disk(input, node); };
-      const auto restarts = [&](const gui::FaultSpan* fault) {
+      const auto restarts = [&](const view::FaultSpan* fault) {
         return is_rolling(*fault) && std::ranges::count(fault->hit, nodes[0]) > 0;
       };
       std::string state = std::ranges::all_of(nodes, is_wiped) ? "down, with all data on disk lost" : stop_text(why);
@@ -234,7 +234,7 @@ void say_stopped_nodes(const CardInput& input, Content& content) {
 }
 
 // A node that is down is neither slow nor returns errors.
-std::string running_nodes_sentence(const CardInput& input, gui::FaultSpan fault) {
+std::string running_nodes_sentence(const CardInput& input, view::FaultSpan fault) {
   const bool are_all_up = std::erase_if(fault.hit, [&](NodeId node) { return !input.state(node).up; }) == 0;
   if (is_rolling(fault) && are_all_up)
     return fmt::format(
@@ -247,7 +247,7 @@ std::string running_nodes_sentence(const CardInput& input, gui::FaultSpan fault)
 std::map<NodeId, Text> mark_running_nodes(const CardInput& input, Content& content) {
   std::map<NodeId, Text> labels;
   std::set<std::pair<NodeId, std::string>> marked;
-  for (const gui::FaultSpan* fault : input.faults) {
+  for (const view::FaultSpan* fault : input.faults) {
     if (fault->hit.empty()) continue;
     const Text label = node_fault_phrases(input.file, *fault).label;
     for (const NodeId node : fault->hit) {
@@ -284,7 +284,7 @@ void mark_cut_group(const CardInput& input, const CardGroup& group, const Wall& 
 void add_faults(const CardInput& input, Content& content) {
   say_stopped_nodes(input, content);
   // The latest fault is the likeliest cause of what happens now.
-  std::for_each(input.faults.rbegin(), input.faults.rend(), [&](const gui::FaultSpan* fault) {
+  std::for_each(input.faults.rbegin(), input.faults.rend(), [&](const view::FaultSpan* fault) {
     const bool has_sides = !fault->fromSide.empty() && !fault->toSide.empty();
     if (fault->cuts && has_sides) add_walls(input, *fault, content);
     if (!fault->hit.empty()) {

@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 
-#include "kit/node_kind.h"
-#include "presentation/cards/activity.h"
-#include "presentation/cards/content.h"
-#include "run_file/instances.h"
+#include "parts/kit/node_kind.h"
+#include "run/run_file/instances.h"
+#include "view/cards/activity.h"
+#include "view/cards/content.h"
 
 namespace orrery::scene {
 
@@ -38,8 +38,8 @@ struct CardInput {
   const run_file::Frame& frame;
   const std::vector<CardGroup>& groups;
   const Activity& activity;
-  std::vector<const gui::FaultSpan*> faults;  // in force
-  std::string_view claimed;                   // the claim's metric
+  std::vector<const view::FaultSpan*> faults;  // in force
+  std::string_view claimed;                    // the claim's metric
   std::span<const RunFinding> findings;
   bool has_own_claim;
   std::map<NodeId, run_file::InstanceState> instances;  // of the supervised nodes

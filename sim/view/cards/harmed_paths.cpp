@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <set>
 
+#include "parts/protocol/service_events.h"
 #include "patterns/registry.h"
-#include "presentation/cards/generic_content.h"
-#include "services/protocol/service_events.h"
+#include "view/cards/generic_content.h"
 
 namespace orrery::scene {
 
@@ -15,7 +15,7 @@ using NodePairs = std::set<NodePair>;
 // A fault lies on the call's way.
 bool meets_fault(const CardInput& input, NodeId caller, NodeId target) {
   const auto has = [](const std::vector<NodeId>& nodes, NodeId node) { return std::ranges::count(nodes, node) > 0; };
-  return !input.runs(target) || std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
+  return !input.runs(target) || std::ranges::any_of(input.faults, [&](const view::FaultSpan* fault) {
     if (!fault->fromSide.empty())
       return (has(fault->fromSide, caller) && has(fault->toSide, target)) ||
              (has(fault->fromSide, target) && has(fault->toSide, caller));

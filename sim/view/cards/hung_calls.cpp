@@ -1,4 +1,4 @@
-#include "presentation/cards/hung_calls.h"
+#include "view/cards/hung_calls.h"
 
 namespace orrery::scene {
 

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/span.h"
+#include "base/core/flat_table.h"
+#include "base/core/span.h"
 
 namespace orrery::scene {
 

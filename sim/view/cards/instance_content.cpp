@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "presentation/cards/generic_content.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/deployments.h"
-#include "services/deployment/deployment_events.h"
+#include "parts/deployment/deployment_events.h"
+#include "view/cards/generic_content.h"
+#include "view/cards/phrases.h"
+#include "view/deployments.h"
 
 namespace orrery::scene {
 

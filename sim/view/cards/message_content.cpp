@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "presentation/cards/generic_content.h"
-#include "presentation/cards/phrases.h"
-#include "run_file/json_text.h"
-#include "run_file/looks.h"
-#include "services/protocol/service_call.h"
-#include "text/quoted.h"
+#include "base/text/quoted.h"
+#include "parts/protocol/service_call.h"
+#include "run/run_file/json_text.h"
+#include "run/run_file/looks.h"
+#include "view/cards/generic_content.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::scene {
 

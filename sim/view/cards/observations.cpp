@@ -1,12 +1,12 @@
-#include "presentation/cards/observations.h"
+#include "view/cards/observations.h"
 
 #include <algorithm>
 #include <charconv>
 
+#include "parts/protocol/service_call.h"
+#include "parts/protocol/service_events.h"
 #include "patterns/registry.h"
-#include "run_file/json_text.h"
-#include "services/protocol/service_call.h"
-#include "services/protocol/service_events.h"
+#include "run/run_file/json_text.h"
 
 namespace orrery::scene {
 

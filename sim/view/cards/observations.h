@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kit/system_graph.h"
-#include "run_file/run_file.h"
+#include "parts/kit/system_graph.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::scene {
 

@@ -1,11 +1,11 @@
-#include "presentation/cards/partition_words.h"
+#include "view/cards/partition_words.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "presentation/cards/phrases.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::scene {
 
@@ -63,12 +63,12 @@ std::string reach_of_clients(const CardInput& input, const std::vector<NodeId>& 
 
 }  // namespace
 
-std::string partition_sentence(const CardInput& input, const gui::FaultSpan& fault) {
+std::string partition_sentence(const CardInput& input, const view::FaultSpan& fault) {
   const bool is_from_smaller = fault.fromSide.size() <= fault.toSide.size();
   const std::vector<NodeId>&smaller = is_from_smaller ? fault.fromSide : fault.toSide,
         &larger = is_from_smaller ? fault.toSide : fault.fromSide;
   // Another cut could take more nodes out of the clients' reach.
-  if (std::ranges::count(input.faults, true, &gui::FaultSpan::cuts) == 1)
+  if (std::ranges::count(input.faults, true, &view::FaultSpan::cuts) == 1)
     for (const std::string& reach :
          {reach_of_clients(input, smaller, larger), reach_of_clients(input, larger, smaller)})
       if (!reach.empty()) return reach;

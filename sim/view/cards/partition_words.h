@@ -3,11 +3,11 @@
 
 #include <string>
 
-#include "presentation/cards/generic_content.h"
+#include "view/cards/generic_content.h"
 
 namespace orrery::scene {
 
 // The fault cuts both ways between two different sides.
-std::string partition_sentence(const CardInput& input, const gui::FaultSpan& fault);
+std::string partition_sentence(const CardInput& input, const view::FaultSpan& fault);
 
 }  // namespace orrery::scene

@@ -1,14 +1,14 @@
-#include "presentation/cards/phrases.h"
+#include "view/cards/phrases.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "findings/thresholds.h"
-#include "kit/captions.h"
-#include "run_file/instances.h"
-#include "text/percent.h"
-#include "text/words.h"
+#include "base/text/percent.h"
+#include "base/text/words.h"
+#include "parts/kit/captions.h"
+#include "run/findings/thresholds.h"
+#include "run/run_file/instances.h"
 
 namespace orrery::scene::phrase {
 

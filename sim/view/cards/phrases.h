@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::scene::phrase {
 

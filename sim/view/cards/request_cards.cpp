@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "presentation/cards/generic_content.h"
-#include "presentation/cards/phrases.h"
-#include "services/protocol/service_events.h"
+#include "parts/protocol/service_events.h"
+#include "view/cards/generic_content.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::scene {
 
@@ -320,7 +320,7 @@ struct ClientCards {
 
 // A node that shows no queue still reveals one by answering fewer calls than it gets.
 static void show_backlogs(const CardInput& input, const CardGroup& group, Content& content) {
-  for (const gui::FaultSpan* fault : input.faults)
+  for (const view::FaultSpan* fault : input.faults)
     for (const NodeId node : fault->hit) {
       const LinkActivity& calls = input.activity.nodes[index(node)].incoming;
       const std::int64_t answered = calls.endings.total();

@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "core/resource_events.h"
-#include "presentation/cards/generic_content.h"
-#include "presentation/cards/phrases.h"
+#include "base/core/resource_events.h"
 #include "run/state_text.h"
+#include "view/cards/generic_content.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::scene {
 

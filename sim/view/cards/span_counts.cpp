@@ -1,8 +1,8 @@
 // Counts the calls and requests of a window in the call log.
 #include <algorithm>
 
-#include "presentation/cards/activity.h"
-#include "services/calls/spans.h"
+#include "parts/calls/spans.h"
+#include "view/cards/activity.h"
 
 namespace orrery::scene {
 

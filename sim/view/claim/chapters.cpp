@@ -1,4 +1,4 @@
-#include "presentation/claim/chapters.h"
+#include "view/claim/chapters.h"
 
 #include <algorithm>
 #include <set>
@@ -7,7 +7,7 @@
 
 #include "patterns/registry.h"
 #include "run/fault_names.h"
-#include "run_file/instances.h"
+#include "run/run_file/instances.h"
 
 namespace orrery::scene {
 
@@ -26,7 +26,7 @@ std::string victims_name(const run_file::RunFile& file, const std::set<NodeId>& 
 }
 
 // A command to a rollout is named after its effect on the route, and not after the controller that gets it.
-void name_route_command(const gui::FaultSpan& span, FaultBar& bar) {
+void name_route_command(const view::FaultSpan& span, FaultBar& bar) {
   const std::string route = span.option("route"), stage = span.option("state");
   if (route.empty() || bar.tip != span.text) {
     bar.label = bar.noun = "route change";
@@ -40,7 +40,7 @@ void name_route_command(const gui::FaultSpan& span, FaultBar& bar) {
   bar.label = fmt::format("{} of {}", bar.noun, route);
 }
 
-std::vector<Chapter> fault_chapters(const run_file::RunFile& file, const gui::Marks& marks) {
+std::vector<Chapter> fault_chapters(const run_file::RunFile& file, const view::Marks& marks) {
   const std::vector<FaultBar> bars = fault_bars(file, marks, Instant::max());
   if (bars.empty()) return {};
   const bool has_early_harm = std::ranges::any_of(marks.findings(), [&](const RunFinding& one) {
@@ -64,13 +64,13 @@ std::vector<Chapter> fault_chapters(const run_file::RunFile& file, const gui::Ma
 }
 
 // A pattern's chapter lasts until its next one. Only once it has settled do faults begin chapters again.
-void add_milestones(std::vector<Chapter>& chapters, const std::vector<gui::Mark>& reached) {
+void add_milestones(std::vector<Chapter>& chapters, const std::vector<view::Mark>& reached) {
   if (reached.empty() || reached.size() > 3 * kChaptersMax) return;
   // Those of several nodes would interleave.
-  if (std::ranges::count(reached, reached.front().node, &gui::Mark::node) < std::ssize(reached)) return;
+  if (std::ranges::count(reached, reached.front().node, &view::Mark::node) < std::ssize(reached)) return;
   if (chapters.empty()) chapters.push_back({Instant::start(), "start"});
   for (std::size_t i = 0; i < reached.size(); ++i) {
-    const gui::Mark& mark = reached[i];
+    const view::Mark& mark = reached[i];
     const Instant end = mark.tone == Tone::serving ? mark.time
                         : i + 1 < reached.size()   ? reached[i + 1].time
                                                    : Instant::max();
@@ -83,11 +83,11 @@ void add_milestones(std::vector<Chapter>& chapters, const std::vector<gui::Mark>
 
 }  // namespace
 
-std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks& marks, Instant seen) {
+std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const view::Marks& marks, Instant seen) {
   std::vector<FaultBar> bars;
   std::set<NodeId> hit;
-  const gui::FaultSpan* previous = nullptr;
-  for (const gui::FaultSpan& span : marks.faults()) {
+  const view::FaultSpan* previous = nullptr;
+  for (const view::FaultSpan& span : marks.faults()) {
     if (span.from > seen) break;
     if (previous != nullptr && previous->verb == span.verb && previous->from == span.from && previous->to == span.to) {
       bars.back().tip.append("\n").append(span.text);
@@ -119,14 +119,15 @@ std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks
   return bars;
 }
 
-std::vector<Chapter> chapters_of(const run_file::RunFile& file, const gui::Marks& marks, Instant seen) {
+std::vector<Chapter> chapters_of(const run_file::RunFile& file, const view::Marks& marks, Instant seen) {
   std::vector<Chapter> chapters = fault_chapters(file, marks);
   add_milestones(chapters, marks.reached());
   // A run in which little else happens is divided by the changes of role.
   if (chapters.empty() && marks.all().size() < kChaptersMax) {
-    std::vector<gui::Mark> roles = marks.all();
-    std::erase_if(
-        roles, [](const gui::Mark& mark) { return mark.kind != gui::MarkKind::role || mark.time == Instant::start(); });
+    std::vector<view::Mark> roles = marks.all();
+    std::erase_if(roles, [](const view::Mark& mark) {
+      return mark.kind != view::MarkKind::role || mark.time == Instant::start();
+    });
     add_milestones(chapters, roles);
   }
   std::erase_if(chapters,

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "presentation/marks.h"
+#include "view/marks.h"
 
 namespace orrery::scene {
 
@@ -17,13 +17,13 @@ struct FaultBar {
   bool is_command = false;
 };
 // Those that begin no later than `seen`. Simultaneous strikes of one verb are one bar.
-std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks& marks, Instant seen);
+std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const view::Marks& marks, Instant seen);
 
 struct Chapter {
   Instant from;
   std::string name;
 };
-std::vector<Chapter> chapters_of(const run_file::RunFile& file, const gui::Marks& marks, Instant seen);
+std::vector<Chapter> chapters_of(const run_file::RunFile& file, const view::Marks& marks, Instant seen);
 
 // With a capital, unless it begins with the name of a node or group.
 std::string sentence_case(const run_file::RunFile& file, std::string text);

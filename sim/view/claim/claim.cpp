@@ -1,26 +1,26 @@
-#include "presentation/claim/claim.h"
+#include "view/claim/claim.h"
 
 #include <algorithm>
 #include <cmath>
 #include <deque>
 #include <utility>
 
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
-#include "presentation/claim/closing_figure.h"
-#include "presentation/claim/damage.h"
-#include "presentation/claim/measure_choice.h"
-#include "presentation/claim/sampler.h"
 #include "run/badge.h"
 #include "run/expectation_text.h"
 #include "run/goals.h"
 #include "run/outline.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/replay.h"
+#include "run/run_file/sqlite.h"
 #include "run/summary_queries.h"
-#include "run_file/closing.h"
-#include "run_file/replay.h"
-#include "run_file/sqlite.h"
 #include "scenario/expectations/read_sentence.h"
 #include "scenario/expectations/warm_up.h"
+#include "view/claim/closing_figure.h"
+#include "view/claim/damage.h"
+#include "view/claim/measure_choice.h"
+#include "view/claim/sampler.h"
 
 namespace orrery::scene {
 
@@ -54,8 +54,8 @@ Claim unmeasured_claim(const run_file::RunFile& file, const Scenario& scenario, 
   // What every variant does before and after the fault would drown the difference.
   const bool is_work = is_total && caption.better == Better::neither;
   if (caption.aggregation != Aggregation::since && !is_cost && !is_work) return claim;
-  claim.begin = gui::instantOf(file, figure.during->begin).value_or(Instant::start());
-  if (is_work && !is_changed) claim.until = gui::instantOf(file, figure.during->end).value_or(Instant::max());
+  claim.begin = view::instantOf(file, figure.during->begin).value_or(Instant::start());
+  if (is_work && !is_changed) claim.until = view::instantOf(file, figure.during->end).value_or(Instant::max());
   // An earlier fault, such as one that the user injected, counts too.
   if (const Instant first = first_fault_of(file); (is_cost || is_changed) && first > Instant::start())
     claim.begin = std::min(claim.begin, first);
@@ -135,15 +135,15 @@ void prefer_damage(Claim& claim, const run_file::RunFile& file, const Scenario& 
 }
 
 // Of the bounds on the claim's figure: one that is missed, or the first goal, or the first.
-std::optional<gui::ExpectedBound> bound_of(const Claim& claim, const run_file::RunFile& file, const Scenario& scenario,
-                                           const RunResult& result) {
+std::optional<view::ExpectedBound> bound_of(const Claim& claim, const run_file::RunFile& file, const Scenario& scenario,
+                                            const RunResult& result) {
   const Aggregation aggregation = caption_of(*claim.metric).aggregation;
-  std::optional<gui::ExpectedBound> first;
+  std::optional<view::ExpectedBound> first;
   for (const Expectation& expectation : scenario.expectations) {
     if (!is_same_metric(expectation, claim.figure) || !is_same_scope(scenario, expectation, claim.figure)) continue;
-    const auto found = gui::boundOf(file, scenario, expectation);
+    const auto found = view::boundOf(file, scenario, expectation);
     if (!found) continue;
-    gui::ExpectedBound bound = *found;
+    view::ExpectedBound bound = *found;
     if (is_missed(expectation, result)) bound.verdict = Verdict::failed;
     if (aggregation == Aggregation::total && bound.from >= claim.begin) {
       const double before = claim.values[claim.index_at(bound.from)].value_or(0);
@@ -318,7 +318,7 @@ tl::expected<Claim, std::string> measure_claim(const run_file::RunFile& file, co
     line.is_found = claim.is_found;
     judge_line(line, light);
     if (!has_time_series(*line.metric)) return plot_ledger_count(line);
-    MetricQuery query = gui::queryOf(scenario, line.figure);
+    MetricQuery query = view::queryOf(scenario, line.figure);
     query.window.begin = line.begin;
     query.window.end = line.until;
     const std::size_t nodes = scenario.placements.size();

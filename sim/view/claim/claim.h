@@ -9,11 +9,11 @@
 
 #include <tl/expected.hpp>
 
-#include "core/time.h"
-#include "findings/finding.h"
-#include "presentation/picture.h"
-#include "presentation/series.h"
+#include "base/core/time.h"
+#include "run/findings/finding.h"
 #include "scenario/scenario.h"
+#include "view/picture.h"
+#include "view/series.h"
 
 namespace orrery::scene {
 
@@ -59,9 +59,9 @@ struct Claim {
   std::optional<Duration> trailing = {};  // the window of each value; nothing: all since `begin`
   Instant begin = {}, until = Instant::max();
   bool is_damage = false;  // `metric` is one of damage.h, not that of `figure`; no expectation can name it
-  std::optional<gui::ExpectedBound> bound = {};  // of a running total, it includes the total before its window
-  std::vector<Claim> peers = {};                 // the same figure of other nodes, or the other harms of the findings
-  std::vector<Claim> since_fault = {};           // at most one: a success rate over all the time since the first fault
+  std::optional<view::ExpectedBound> bound = {};  // of a running total, it includes the total before its window
+  std::vector<Claim> peers = {};                  // the same figure of other nodes, or the other harms of the findings
+  std::vector<Claim> since_fault = {};            // at most one: a success rate over all the time since the first fault
 
   std::optional<ClosingFigure> closing = {};  // nothing: the run ends on the last of `values`
 

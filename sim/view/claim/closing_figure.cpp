@@ -1,18 +1,18 @@
-#include "presentation/claim/closing_figure.h"
+#include "view/claim/closing_figure.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "findings/text.h"
-#include "kit/captions.h"
-#include "presentation/claim/measure_choice.h"
+#include "base/core/value_text.h"
+#include "parts/kit/captions.h"
 #include "run/expectation_text.h"
+#include "run/findings/text.h"
 #include "run/goals.h"
 #include "run/outline.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
 #include "scenario/expectations/read_sentence.h"
+#include "view/claim/measure_choice.h"
 
 namespace orrery::scene {
 
@@ -81,7 +81,7 @@ std::optional<ClosingFigure> told_figure(const Claim& claim, const run_file::Run
         !is_same_scope(scenario, figure, claim.figure))
       continue;
     const auto bound = [&](const InstantExpression& one) {
-      return std::min(claim.end, gui::instantOf(file, one).value_or(claim.end));
+      return std::min(claim.end, view::instantOf(file, one).value_or(claim.end));
     };
     const Instant from = figure.during ? bound(figure.during->begin) : Instant::at(claim.figure.warm_up),
                   to = figure.during ? bound(figure.during->end) : claim.end;

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "presentation/claim/claim.h"
 #include "run/outcome.h"
+#include "view/claim/claim.h"
 
 namespace orrery::scene {
 

@@ -1,18 +1,18 @@
-#include "presentation/claim/consequence.h"
+#include "view/claim/consequence.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/ranges.h>
 
-#include "findings/text.h"
-#include "kit/captions.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/claim/chapters.h"
-#include "presentation/claim/claim.h"
-#include "presentation/claim/measure_choice.h"
+#include "parts/kit/captions.h"
+#include "run/findings/text.h"
 #include "run/outcome_change.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
+#include "view/cards/phrases.h"
+#include "view/claim/chapters.h"
+#include "view/claim/claim.h"
+#include "view/claim/measure_choice.h"
 
 namespace orrery::scene {
 
@@ -30,9 +30,9 @@ class Consequence {
       if (std::ranges::count(before.scenario.faults, fault.id, &Fault::id) == 0) added_.push_back(fault.id);
     // A longer run polls lags less often and can miss a short one, so it proves no cure.
     if (after.result.end > before.result.end) std::erase(changes_, CostChange{Cost::behind, Trend::better});
-    const gui::Marks marks(file);
+    const view::Marks marks(file);
     for (const FaultBar& bar : fault_bars(file, marks, Instant::max())) {
-      const auto span = std::ranges::find(marks.faults(), bar.event, &gui::FaultSpan::began);
+      const auto span = std::ranges::find(marks.faults(), bar.event, &view::FaultSpan::began);
       if (span == marks.faults().end() || std::ranges::count(added_, file.name(span->id)) == 0) continue;
       // A command without words of its own has the label "verb" or "verb: node".
       const bool is_bare = bar.label.find(':') != std::string::npos || (bar.is_command && bar.label == bar.noun);

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "run/result.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 #include "scenario/scenario.h"
 
 namespace orrery::scene {

@@ -4,8 +4,8 @@
 #include <functional>
 #include <vector>
 
-#include "kit/measure.h"
-#include "presentation/cards/content_reader.h"
+#include "parts/kit/measure.h"
+#include "view/cards/content_reader.h"
 
 namespace orrery::scene {
 

@@ -1,12 +1,12 @@
-#include "presentation/claim/figures.h"
+#include "view/claim/figures.h"
 
 #include <algorithm>
 #include <array>
 #include <utility>
 
-#include "findings/text.h"
-#include "kit/captions.h"
-#include "presentation/claim/measure_choice.h"
+#include "parts/kit/captions.h"
+#include "run/findings/text.h"
+#include "view/claim/measure_choice.h"
 
 namespace orrery::scene {
 

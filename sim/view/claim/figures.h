@@ -1,8 +1,8 @@
 // The figures that the header sets side by side.
 #pragma once
 
-#include "presentation/claim/claim.h"
-#include "presentation/text_metrics.h"
+#include "view/claim/claim.h"
+#include "view/text_metrics.h"
 
 namespace orrery::scene {
 

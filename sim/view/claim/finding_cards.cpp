@@ -4,14 +4,14 @@
 
 #include <fmt/format.h>
 
-#include "findings/text.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/claim/chapters.h"
-#include "presentation/claim/claim.h"
-#include "presentation/claim/headline.h"
-#include "presentation/text_metrics.h"
+#include "run/findings/text.h"
 #include "run/goals.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
+#include "view/cards/phrases.h"
+#include "view/claim/chapters.h"
+#include "view/claim/claim.h"
+#include "view/claim/headline.h"
+#include "view/text_metrics.h"
 
 namespace orrery::scene {
 

@@ -6,9 +6,9 @@
 #include <span>
 #include <string>
 
-#include "presentation/cards/content_reader.h"
-#include "presentation/claim/claim.h"
-#include "presentation/timeline_axis.h"
+#include "view/cards/content_reader.h"
+#include "view/claim/claim.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::scene {
 
@@ -44,7 +44,7 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
                              const HeaderExtras& extras = {});
 
 struct TimelineView {
-  gui::TimeSpan span;  // maps linearly to the whole width
+  view::TimeSpan span;  // maps linearly to the whole width
   double width = 1200, height = kTimelineHeight;
   Instant time = {};              // of the playhead, where the lines end
   Instant seen = Instant::max();  // no chapter or fault that begins later is shown
@@ -61,7 +61,7 @@ struct PlotScale {
 // `claims`: this run's, then those that are drawn dashed; empty until they have been read. It is drawn for a
 // background of Ink::surface. Each shape's Subject::type is "playhead" (it moves with the playhead), "line" (the
 // playhead uncovers it), "mark" (a chapter or fault) or "scale".
-picture::Diagram draw_timeline(const run_file::RunFile& file, const gui::Marks& marks, std::span<const Claim> claims,
+picture::Diagram draw_timeline(const run_file::RunFile& file, const view::Marks& marks, std::span<const Claim> claims,
                                const TimelineView& view, PlotScale* scale = nullptr);
 
 }  // namespace orrery::scene

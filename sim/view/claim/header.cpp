@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "presentation/claim/figures.h"
-#include "presentation/claim/framing.h"
-#include "presentation/text_metrics.h"
+#include "view/claim/figures.h"
+#include "view/claim/framing.h"
+#include "view/text_metrics.h"
 
 namespace orrery::scene {
 

@@ -1,4 +1,4 @@
-#include "presentation/claim/headline.h"
+#include "view/claim/headline.h"
 
 #include <algorithm>
 #include <map>
@@ -6,13 +6,13 @@
 
 #include <fmt/format.h>
 
-#include "findings/text.h"
-#include "findings/thresholds.h"
+#include "base/text/words.h"
 #include "patterns/registry.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/claim/chapters.h"
-#include "presentation/claim/framing.h"
-#include "text/words.h"
+#include "run/findings/text.h"
+#include "run/findings/thresholds.h"
+#include "view/cards/phrases.h"
+#include "view/claim/chapters.h"
+#include "view/claim/framing.h"
 
 namespace orrery::scene {
 
@@ -38,14 +38,14 @@ class NarrationContributor final : public Contributor {
     recall_faults(frame, content);
 
     const Duration recent = file_.info().end.since_start() / 15;
-    for (auto mark = std::ranges::upper_bound(marks_.all(), frame.event, {}, &gui::Mark::event);
+    for (auto mark = std::ranges::upper_bound(marks_.all(), frame.event, {}, &view::Mark::event);
          mark != marks_.all().begin();) {
       --mark;
       if (mark->time < frame.time - recent || mark->time.since_start() < recent)
         break;  // stale, or part of the start-up
       // A note about a period is stored with the last event before that period's end.
       if (mark->time > frame.time) continue;
-      if (mark->kind != gui::MarkKind::note || mark->node == kNoNode || mark->tone == Tone::down ||
+      if (mark->kind != view::MarkKind::note || mark->node == kNoNode || mark->tone == Tone::down ||
           mark->tone == Tone::paused)
         continue;
       content.conditions.push_back(
@@ -102,7 +102,7 @@ class NarrationContributor final : public Contributor {
   }
 
   const run_file::RunFile& file_;
-  const gui::Marks& marks_;
+  const view::Marks& marks_;
   std::string invariants_;        // that hold; empty until the run has a result
   std::vector<FaultBar> faults_;  // those that last
 };

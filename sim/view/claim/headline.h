@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "presentation/cards/content_reader.h"
+#include "view/cards/content_reader.h"
 
 namespace orrery::scene {
 

@@ -1,9 +1,9 @@
-#include "presentation/claim/measure_choice.h"
+#include "view/claim/measure_choice.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
 #include "run/expectation_text.h"
 #include "run/metrics.h"
@@ -79,7 +79,7 @@ Expectation figure_of_group(std::string_view metric, const std::string& group) {
 }
 
 std::vector<NodeId> measured_nodes(const Scenario& scenario, const Expectation& figure) {
-  MetricQuery query = gui::queryOf(scenario, figure);
+  MetricQuery query = view::queryOf(scenario, figure);
   const MetricFamily& family = family_of(*query.metric);
   std::erase_if(query.nodes, [&](NodeId node) {
     return !family.concerns(
@@ -94,7 +94,7 @@ bool is_same_metric(const Expectation& one, const Expectation& other) {
 
 bool is_same_scope(const Scenario& scenario, const Expectation& one, const Expectation& other) {
   return measured_nodes(scenario, one) == measured_nodes(scenario, other) &&
-         gui::queryOf(scenario, one).operation == gui::queryOf(scenario, other).operation;
+         view::queryOf(scenario, one).operation == view::queryOf(scenario, other).operation;
 }
 
 bool is_missed(const Expectation& expectation, const RunResult& result) {

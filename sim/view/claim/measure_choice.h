@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "presentation/claim/claim.h"
 #include "run/result.h"
+#include "view/claim/claim.h"
 
 namespace orrery::scene {
 

@@ -3,15 +3,15 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
-#include "findings/text.h"
-#include "kit/captions.h"
-#include "presentation/cards/activity.h"
-#include "presentation/claim/claim.h"
-#include "presentation/claim/closing_figure.h"
-#include "presentation/claim/measure_choice.h"
-#include "presentation/claim/sampler.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "parts/kit/captions.h"
+#include "run/findings/text.h"
+#include "view/cards/activity.h"
+#include "view/claim/claim.h"
+#include "view/claim/closing_figure.h"
+#include "view/claim/measure_choice.h"
+#include "view/claim/sampler.h"
 
 namespace orrery::scene {
 

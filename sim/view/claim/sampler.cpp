@@ -1,16 +1,16 @@
-#include "presentation/claim/sampler.h"
+#include "view/claim/sampler.h"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <set>
 
-#include "core/statistic.h"
-#include "kit/captions.h"
+#include "base/core/statistic.h"
+#include "parts/kit/captions.h"
+#include "parts/metrics/open_requests.h"
+#include "parts/metrics/operation_metrics.h"
 #include "patterns/registry.h"
-#include "presentation/cards/activity.h"
-#include "services/metrics/open_requests.h"
-#include "services/metrics/operation_metrics.h"
+#include "view/cards/activity.h"
 
 namespace orrery::scene {
 

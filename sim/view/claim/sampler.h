@@ -4,8 +4,8 @@
 #include <functional>
 #include <memory>
 
-#include "presentation/claim/claim.h"
 #include "run/metrics.h"
+#include "view/claim/claim.h"
 
 namespace orrery::scene {
 

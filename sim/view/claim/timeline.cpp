@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "kit/captions.h"
-#include "presentation/claim/chapters.h"
-#include "presentation/claim/framing.h"
-#include "presentation/claim/sampler.h"
-#include "presentation/text_metrics.h"
+#include "parts/kit/captions.h"
+#include "view/claim/chapters.h"
+#include "view/claim/framing.h"
+#include "view/claim/sampler.h"
+#include "view/text_metrics.h"
 
 namespace orrery::scene {
 
@@ -44,7 +44,7 @@ class TimelineDrawing {
     if (view_.span.contains(view_.time))
       add_rule({x_of(view_.time), kTop - 5}, {x_of(view_.time), track_ + 10}, {Ink::text}).stroke_width = 1.5;
     tag("playhead");
-    for (const gui::TimelineAxis::Tick& tick : axis_.ticks(std::max(70.0, view_.width / 12))) {
+    for (const view::TimelineAxis::Tick& tick : axis_.ticks(std::max(70.0, view_.width / 12))) {
       if (!tick.isMajor) continue;
       const double width = picture::text_width(tick.text);
       add_label(tick.text, {std::max(0.0, std::min(tick.x - width / 2, view_.width - width)), view_.height - 8},
@@ -91,11 +91,12 @@ class TimelineDrawing {
     tag("mark");
   }
 
-  void add_violations(const gui::Marks& marks) {
+  void add_violations(const view::Marks& marks) {
     double previous = -kRow;
-    for (const gui::Mark& mark : marks.all()) {
+    for (const view::Mark& mark : marks.all()) {
       if (mark.time > view_.time) break;
-      if (mark.kind != gui::MarkKind::violation || !view_.span.contains(mark.time) || x_of(mark.time) < previous + kRow)
+      if (mark.kind != view::MarkKind::violation || !view_.span.contains(mark.time) ||
+          x_of(mark.time) < previous + kRow)
         continue;
       const Point at{x_of(mark.time), (kTop + bottom_) / 2};
       shapes_.push_back({.form = Form::marker,
@@ -437,7 +438,7 @@ class TimelineDrawing {
     return points.back().y;
   }
 
-  void add_bound(const gui::ExpectedBound& bound, const Claim& claim) {
+  void add_bound(const view::ExpectedBound& bound, const Claim& claim) {
     const bool is_missed = bound.verdict == Verdict::failed && view_.time >= bound.to;
     const Colour colour{is_missed ? Ink::refusing : Ink::quiet};
     // It holds for its whole window, not for each value of the line.
@@ -456,7 +457,7 @@ class TimelineDrawing {
   }
 
   const TimelineView& view_;
-  gui::TimelineAxis axis_;
+  view::TimelineAxis axis_;
   double track_, bottom_;
   double low_ = 0, high_ = 1;
   std::vector<Shape> shapes_, labels_;
@@ -467,7 +468,7 @@ class TimelineDrawing {
 
 }  // namespace
 
-picture::Diagram draw_timeline(const run_file::RunFile& file, const gui::Marks& marks, std::span<const Claim> claims,
+picture::Diagram draw_timeline(const run_file::RunFile& file, const view::Marks& marks, std::span<const Claim> claims,
                                const TimelineView& view, PlotScale* scale) {
   TimelineDrawing drawing(view);
   drawing.add_chapters(chapters_of(file, marks, view.seen));

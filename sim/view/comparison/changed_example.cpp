@@ -1,19 +1,19 @@
-#include "editing/changed_example.h"
+#include "view/comparison/changed_example.h"
 
 #include <algorithm>
 #include <map>
 
 #include <fmt/ranges.h>
 
-#include "editing/setting_differences.h"
+#include "base/text/quoted.h"
 #include "run/goals.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/setting_differences.h"
 #include "scenario/expectations/condition_words.h"
-#include "text/quoted.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -168,7 +168,7 @@ bool differsInRun(const std::string& original, const std::string& text) {
     }
     return all;
   };
-  return !treeDifferences(*before, *after).empty() || settingsOf(*before) != settingsOf(*after);
+  return !editing::treeDifferences(*before, *after).empty() || settingsOf(*before) != settingsOf(*after);
 }
 
 }  // namespace
@@ -193,4 +193,4 @@ std::string withOriginalKept(const std::string& text) {
 
 bool hasOriginalSetAside(const std::string& text) { return text.find(kSetAsideHeading) != std::string::npos; }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -7,7 +7,7 @@
 
 #include "scenario/loader.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // The text to run and to save in place of `source.text`, given that it runs with the overrides of `options`. A comment
 // at its end lists what was taken out, and a text with that comment is not edited again. The edit is undone if nothing
@@ -23,4 +23,4 @@ std::string withOriginalKept(const std::string& text);
 // Whether the comment of the text lists anything.
 bool hasOriginalSetAside(const std::string& text);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

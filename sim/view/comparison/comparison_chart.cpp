@@ -1,19 +1,19 @@
-#include "editing/comparison_chart.h"
+#include "view/comparison/comparison_chart.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "kit/captions.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
-#include "presentation/claim/framing.h"
-#include "presentation/claim/sampler.h"
-#include "presentation/text_metrics.h"
-#include "run_file/closing.h"
-#include "run_file/replay.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/replay.h"
+#include "view/claim/framing.h"
+#include "view/claim/sampler.h"
+#include "view/text_metrics.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -124,4 +124,4 @@ picture::Diagram drawComparisonChart(const ComparisonChart& chart, double width,
   return drawn;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

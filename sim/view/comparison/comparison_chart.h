@@ -3,9 +3,9 @@
 
 #include <functional>
 
-#include "presentation/claim/claim.h"
+#include "view/claim/claim.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct ComparisonChart {
   scene::Claim before, after;  // without values if the run lacks the measured nodes
@@ -20,4 +20,4 @@ scene::Claim measureLine(const run_file::RunFile& file, const std::optional<Expe
 // The diagram has no shapes if nothing was measured.
 picture::Diagram drawComparisonChart(const ComparisonChart& chart, double width, double height);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,4 +1,4 @@
-#include "editing/figures_compared.h"
+#include "view/comparison/figures_compared.h"
 
 #include <algorithm>
 #include <cctype>
@@ -7,18 +7,18 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "kit/captions.h"
+#include "base/core/check.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
-#include "presentation/event_prose.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
 #include "run/goals.h"
 #include "run/outcome.h"
-#include "run_file/diff.h"
+#include "run/run_file/diff.h"
 #include "scenario/expectations/read_sentence.h"
+#include "view/event_prose.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -326,4 +326,4 @@ FiguresCompared compareFigures(const FinishedRun& before, const FinishedRun& aft
   return found;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

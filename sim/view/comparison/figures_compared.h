@@ -11,7 +11,7 @@
 #include "run/result.h"
 #include "scenario/scenario.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // Neutral if the change is slight, if neither direction is good, or if the two figures are not comparable.
 std::string_view trendWord(Trend trend);  // empty if neutral
@@ -37,4 +37,4 @@ struct FinishedRun {
 };
 FiguresCompared compareFigures(const FinishedRun& before, const FinishedRun& after);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,18 +1,18 @@
-#include "editing/runs_compared.h"
+#include "view/comparison/runs_compared.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "editing/run_changes.h"
-#include "presentation/claim/measure_choice.h"
-#include "presentation/claim/sampler.h"
-#include "run_file/closing.h"
-#include "run_file/diff.h"
-#include "run_file/event_text.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/diff.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/sqlite.h"
+#include "scenario/editing/run_changes.h"
+#include "view/claim/measure_choice.h"
+#include "view/claim/sampler.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -71,7 +71,7 @@ void addResults(RunsCompared& found, const RunFile& before, const RunFile& after
     found.figures.conclusion = "The scenario of one run cannot be read, so the outcomes cannot be compared.";
     return;
   }
-  found.changes = changesInWords(*earlier, before.head().seed, *later, after.head().seed);
+  found.changes = editing::changesInWords(*earlier, before.head().seed, *later, after.head().seed);
   auto first = before.result(), second = after.result();
   if (!first || !second) {
     found.figures.conclusion = "One run is incomplete, so the outcomes cannot be compared.";
@@ -134,4 +134,4 @@ tl::expected<RunsCompared, std::string> compareRuns(const std::string& a, const 
   }
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

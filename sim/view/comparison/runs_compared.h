@@ -7,10 +7,10 @@
 
 #include <tl/expected.hpp>
 
-#include "editing/comparison_chart.h"
-#include "editing/figures_compared.h"
+#include "view/comparison/comparison_chart.h"
+#include "view/comparison/figures_compared.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct RunsCompared {
   std::vector<std::string> changes;  // see run_changes.h
@@ -29,4 +29,4 @@ struct RunsCompared {
 tl::expected<RunsCompared, std::string> compareRuns(const std::string& a, const std::string& b,
                                                     const std::function<bool()>& goesOn);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -1,4 +1,4 @@
-#include "export/page/event_choice.h"
+#include "view/page/event_choice.h"
 
 #include <algorithm>
 #include <utility>

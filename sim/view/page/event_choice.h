@@ -6,7 +6,7 @@
 #include <set>
 #include <vector>
 
-#include "export/page/source.h"
+#include "view/page/source.h"
 
 namespace orrery::page {
 

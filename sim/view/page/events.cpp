@@ -1,16 +1,16 @@
-#include "export/page/events.h"
+#include "view/page/events.h"
 
 #include <algorithm>
 #include <map>
 #include <set>
 #include <tuple>
 
-#include "export/page/event_choice.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/event_prose.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/looks.h"
 #include "run/state_text.h"
-#include "run_file/event_text.h"
-#include "run_file/looks.h"
+#include "view/cards/phrases.h"
+#include "view/event_prose.h"
+#include "view/page/event_choice.h"
 
 namespace orrery::page {
 
@@ -126,7 +126,7 @@ class EventWriter {
       if (record.kind == RecordKind::timer_fired) kind["awaited"] = scene::phrase::timer(name);
       const bool is_lost = record.kind == RecordKind::dropped;
       if (is_message)
-        kind["message"] = {{"hidden", gui::hides(source_.hidden, file_, record.name, look)},
+        kind["message"] = {{"hidden", view::hides(source_.hidden, file_, record.name, look)},
                            {"faint", look == MessageLook::keep_alive},
                            {"bad", refuses || is_lost},
                            {"lost", is_lost ? file_.name(reason) : ""}};
@@ -141,7 +141,7 @@ class EventWriter {
     if (record.kind == RecordKind::state)
       text = state_text(file_.info(), record.a, ValueType{record.c});
     else if (!source_.is_long() || told_.contains(record.id))
-      text = (record.kind == RecordKind::timer_fired ? gui::proseOf(file_, teller_, event) : teller_.tell(event)).text;
+      text = (record.kind == RecordKind::timer_fired ? view::proseOf(file_, teller_, event) : teller_.tell(event)).text;
     else
       return 0;
     const auto [known, is_new] = known_texts_.try_emplace(std::move(text), texts_.size() + 1);

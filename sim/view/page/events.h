@@ -4,8 +4,8 @@
 // only by their number.
 #pragma once
 
-#include "export/page/source.h"
-#include "export/page/tables.h"
+#include "view/page/source.h"
+#include "view/page/tables.h"
 
 namespace orrery::page {
 

@@ -1,16 +1,16 @@
-#include "export/page/pace.h"
+#include "view/page/pace.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "presentation/run_scenario.h"
+#include "view/run_scenario.h"
 
 namespace orrery::page {
 
 namespace {
 
 // Outside slow motion, a run plays in real time, or faster if that would take over half a minute.
-constexpr gui::Rate kRealTime = 1'000'000;
+constexpr view::Rate kRealTime = 1'000'000;
 constexpr std::int64_t kLongestPlaybackMs = 30'000;
 // Nobody watches more than this in slow motion, and finding what to follow is costly.
 constexpr std::size_t kMostStretches = 3'000, kMostHolds = 300;
@@ -18,14 +18,14 @@ constexpr std::size_t kMostStretches = 3'000, kMostHolds = 300;
 }  // namespace
 
 Pace::Pace(const Source& source) : times{source.begin.nanoseconds()}, watched{0} {
-  gui::SlowMotion motion = gui::slowMotionOf(source.file, source.show);
-  const gui::Rate usual = std::max(kRealTime, (source.end - source.begin).nanoseconds() / kLongestPlaybackMs);
+  view::SlowMotion motion = view::slowMotionOf(source.file, source.show);
+  const view::Rate usual = std::max(kRealTime, (source.end - source.begin).nanoseconds() / kLongestPlaybackMs);
   Instant now = source.begin;
   std::size_t stretches = 0;
   do {
     const bool follows = ++stretches < kMostStretches;
-    const gui::PacedStretch* stretch = follows ? motion.at(now) : nullptr;
-    const gui::Rate rate = stretch == nullptr ? usual : std::min(usual, stretch->rate);
+    const view::PacedStretch* stretch = follows ? motion.at(now) : nullptr;
+    const view::Rate rate = stretch == nullptr ? usual : std::min(usual, stretch->rate);
     const Instant then = follows ? std::min(motion.nextChange(now), source.end) : source.end;
     if (rate < usual) slow.push_back({now, then - now});
     times.push_back(then.nanoseconds());

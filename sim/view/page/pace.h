@@ -1,9 +1,9 @@
 // The window's slow motion as a table from simulated time to playback time.
 #pragma once
 
-#include "export/page/source.h"
-#include "export/page/tables.h"
-#include "presentation/timeline_axis.h"
+#include "view/page/source.h"
+#include "view/page/tables.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::page {
 
@@ -14,7 +14,7 @@ struct Pace {
 
   std::vector<std::int64_t> times;  // in nanoseconds, at which the speed changes
   std::vector<double> watched;      // milliseconds of playback up to each of them
-  std::vector<gui::TimeSpan> slow;
+  std::vector<view::TimeSpan> slow;
   std::vector<std::int64_t> holds;  // the positions of the events at which playback rests
 };
 

@@ -1,8 +1,8 @@
-#include "export/page/pictures.h"
+#include "view/page/pictures.h"
 
 #include <algorithm>
 
-#include "export/page/sampling.h"
+#include "view/page/sampling.h"
 
 namespace orrery::page {
 

@@ -4,9 +4,9 @@
 #include <functional>
 #include <vector>
 
-#include "export/page/sampling.h"
-#include "export/page/source.h"
-#include "export/page/tables.h"
+#include "view/page/sampling.h"
+#include "view/page/source.h"
+#include "view/page/tables.h"
 
 namespace orrery::page {
 

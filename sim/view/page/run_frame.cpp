@@ -1,13 +1,13 @@
-#include "export/page/run_frame.h"
+#include "view/page/run_frame.h"
 
 #include <algorithm>
 #include <iterator>
 #include <numeric>
 #include <set>
 
-#include "export/page/scene_frames.h"
-#include "export/page/story.h"
-#include "presentation/claim/framing.h"
+#include "view/claim/framing.h"
+#include "view/page/scene_frames.h"
+#include "view/page/story.h"
 
 namespace orrery::page {
 namespace {
@@ -15,8 +15,9 @@ namespace {
 std::vector<Instant> timeline_instants(const Source& source, std::span<const scene::Claim> claims) {
   constexpr std::int64_t kTicks = 60;
   std::vector<Instant> times, faults;
-  for (const gui::Mark& mark : source.marks.all())
-    (mark.kind == gui::MarkKind::fault || mark.kind == gui::MarkKind::faultOver ? faults : times).push_back(mark.time);
+  for (const view::Mark& mark : source.marks.all())
+    (mark.kind == view::MarkKind::fault || mark.kind == view::MarkKind::faultOver ? faults : times)
+        .push_back(mark.time);
   const Sampling whole{source.begin, source.end};
   thin(times, whole, kTicks / 2);
   thin(faults, whole, kTicks / 2);
@@ -45,7 +46,7 @@ bool is_claim_line(const picture::Shape& shape) {
 // Every frame has the lines and the progress bar in full. The player clips them at its own playhead.
 Json timeline_view_json(const Source& source, std::span<const scene::Claim> claims, double width,
                         const std::vector<Instant>& times, ShapeTable& shapes) {
-  const gui::TimeSpan span{source.begin, std::max(source.end - source.begin, Duration::microseconds(1))};
+  const view::TimeSpan span{source.begin, std::max(source.end - source.begin, Duration::microseconds(1))};
   const auto draw = [&](Instant time) {
     return scene::draw_timeline(source.file, source.marks, claims, {span, width, scene::kTimelineHeight, time, time})
         .shapes;

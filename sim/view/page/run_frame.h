@@ -4,9 +4,9 @@
 #include <span>
 #include <vector>
 
-#include "export/page/pace.h"
-#include "presentation/claim/claim.h"
-#include "presentation/scene/scene.h"
+#include "view/claim/claim.h"
+#include "view/page/pace.h"
+#include "view/scene/scene.h"
 
 namespace orrery::page {
 

@@ -1,13 +1,13 @@
 // Puts the data of page/ into the player of player/. player/types.js describes that data.
-#include "export/run_html.h"
+#include "view/page/run_html.h"
 
-#include "export/page/events.h"
-#include "export/page/pace.h"
-#include "export/page/pictures.h"
-#include "export/page/run_frame.h"
-#include "export/page/story.h"
-#include "export/page/theme_style.h"
-#include "export/player_page.h"
+#include "view/page/events.h"
+#include "view/page/pace.h"
+#include "view/page/pictures.h"
+#include "view/page/player_page.h"
+#include "view/page/run_frame.h"
+#include "view/page/story.h"
+#include "view/page/theme_style.h"
 
 namespace orrery {
 

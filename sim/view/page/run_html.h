@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "run_file/exported_run.h"
+#include "run/run_file/exported_run.h"
 
 namespace orrery {
 

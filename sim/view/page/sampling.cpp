@@ -1,4 +1,4 @@
-#include "export/page/sampling.h"
+#include "view/page/sampling.h"
 
 #include <algorithm>
 

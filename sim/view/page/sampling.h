@@ -5,7 +5,7 @@
 #include <functional>
 #include <vector>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery::page {
 

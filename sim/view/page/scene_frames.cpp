@@ -1,12 +1,12 @@
-#include "export/page/scene_frames.h"
+#include "view/page/scene_frames.h"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <set>
 
-#include "presentation/claim/framing.h"
-#include "presentation/record_feed.h"
+#include "view/claim/framing.h"
+#include "view/record_feed.h"
 
 namespace orrery::page {
 namespace {
@@ -85,11 +85,11 @@ class SceneSampler {
     std::vector<Instant> faults, narrated;
     picture::RecordFeed(file_, {}, {RecordKind::crashed, RecordKind::restarted})
         .read_all([&](const run_file::Event& event) { faults.push_back(event.record.time); });
-    for (const gui::Mark& mark : scene_.reader().marks().all()) {
-      const bool is_fault = mark.kind == gui::MarkKind::fault || mark.kind == gui::MarkKind::faultOver;
+    for (const view::Mark& mark : scene_.reader().marks().all()) {
+      const bool is_fault = mark.kind == view::MarkKind::fault || mark.kind == view::MarkKind::faultOver;
       (is_fault ? faults : narrated).push_back(mark.time);
       // A note on an interval can be later than its event, to which the page's links lead.
-      if (mark.kind != gui::MarkKind::note || mark.time < sampling_.begin || mark.time > sampling_.end) continue;
+      if (mark.kind != view::MarkKind::note || mark.time < sampling_.begin || mark.time > sampling_.end) continue;
       if (const auto event = file_.event(mark.event)) narrated.push_back(event->record.time);
     }
     for (std::vector<Instant>* times : {&faults, &narrated}) {
@@ -117,14 +117,14 @@ class SceneSampler {
 
   void plan_events() {
     const std::size_t most = (samples_.size() + most_) / 2;
-    for (const gui::TimeSpan& span : sampling_.slow) {
+    for (const view::TimeSpan& span : sampling_.slow) {
       if (samples_.size() >= most) break;
       plan({span.from, span.to()});
       slow_.push_back(span);
     }
     has_every_event_ = plan_every_event(sampling_.begin, sampling_.end, most_);
     if (has_every_event_) return;
-    for (const gui::TimeSpan& span : slow_) plan_every_event(span.from, span.to(), most);
+    for (const view::TimeSpan& span : slow_) plan_every_event(span.from, span.to(), most);
   }
 
   // The instants that leave no gap of more than `interval` milliseconds of playback.
@@ -161,7 +161,7 @@ class SceneSampler {
                   [&](const scene::Flight& flight) { return flight.is_hidden || flight.arrives < until; });
     content.flights.resize(std::min(content.flights.size(), kMostFlights));
     const bool is_slow =
-        std::ranges::any_of(slow_, [&](const gui::TimeSpan& span) { return span.from <= time && time < span.to(); });
+        std::ranges::any_of(slow_, [&](const view::TimeSpan& span) { return span.from <= time && time < span.to(); });
     const scene::Overlay overlay{.names_messages = is_slow || (has_every_event_ && !content.flights.empty()),
                                  .names_all = true};
     sample.views.reserve(latest_.size());
@@ -192,7 +192,7 @@ class SceneSampler {
   ShapeTable& shapes_;
   std::vector<Drawn> latest_;  // by view
   std::map<Instant, Sample> samples_;
-  std::vector<gui::TimeSpan> slow_;  // those whose ends are sampled
+  std::vector<view::TimeSpan> slow_;  // those whose ends are sampled
   std::size_t most_ = 0, spent_ = 0;
   bool has_every_event_ = false;
 };

@@ -4,9 +4,9 @@
 #include <functional>
 #include <vector>
 
-#include "export/page/pictures.h"
-#include "presentation/scene/scene.h"
-#include "presentation/timeline_axis.h"
+#include "view/page/pictures.h"
+#include "view/scene/scene.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::page {
 
@@ -15,7 +15,7 @@ inline const scene::View kPhoneView{360, 0};
 struct SceneSampling {
   Instant begin, end;
   std::vector<scene::View> views = {};          // by ascending width
-  std::vector<gui::TimeSpan> slow = {};         // played in slow motion; the most important first
+  std::vector<view::TimeSpan> slow = {};        // played in slow motion; the most important first
   std::function<double(Instant)> watched = {};  // milliseconds of playback up to an instant
   std::size_t bytes = 0;                        // roughly what the samples may add to the page
   bool has_words = false;                       // adds `headlines` and `summaries`

@@ -1,8 +1,8 @@
-#include "export/page/source.h"
+#include "view/page/source.h"
 
 #include <algorithm>
 
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
 
 namespace orrery::page {
 

@@ -5,10 +5,10 @@
 #include <optional>
 #include <vector>
 
-#include "presentation/hidden.h"
-#include "presentation/marks.h"
-#include "run_file/exported_run.h"
+#include "run/run_file/exported_run.h"
 #include "scenario/scenario.h"
+#include "view/hidden.h"
+#include "view/marks.h"
 
 namespace orrery::page {
 
@@ -28,8 +28,8 @@ struct Source {
   const run_file::RunFile& file;
   std::optional<Scenario> scenario;  // absent if this version cannot read the stored text
   Show show;
-  gui::Hidden hidden;
-  gui::Marks marks;
+  view::Hidden hidden;
+  view::Marks marks;
   std::vector<run_file::Note> notes;
   Instant begin, end;
   bool is_part_of_long_run = false;

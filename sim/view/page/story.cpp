@@ -1,19 +1,19 @@
-#include "export/page/story.h"
+#include "view/page/story.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "findings/text.h"
-#include "presentation/finding_list.h"
-#include "presentation/requests/request_viewer.h"
 #include "run/checks.h"
 #include "run/fault_names.h"
+#include "run/findings/text.h"
 #include "run/programs.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/instances.h"
 #include "run/state_text.h"
 #include "run/tone_text.h"
-#include "run_file/closing.h"
-#include "run_file/instances.h"
+#include "view/finding_list.h"
+#include "view/requests/request_viewer.h"
 
 namespace orrery::page {
 
@@ -62,7 +62,7 @@ Json listed_findings_json(const Source& source, const FaultNames& faults) {
   Json all = Json::array();
   const auto result = source.file.result();
   if (!result || source.run.last != source.file.last()) return all;
-  for (const auto& [finding, text, suspicion, begin] : gui::listed_findings(*result, faults))
+  for (const auto& [finding, text, suspicion, begin] : view::listed_findings(*result, faults))
     all.push_back({{"kind", kHarmNames[static_cast<int>(finding.kind)]},
                    {"subject", finding.subject},
                    {"evidence", finding.evidence},

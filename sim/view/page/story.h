@@ -3,8 +3,8 @@
 
 #include <span>
 
-#include "export/page/source.h"
-#include "export/page/tables.h"
+#include "view/page/source.h"
+#include "view/page/tables.h"
 
 namespace orrery::page {
 

@@ -1,4 +1,4 @@
-#include "export/page/tables.h"
+#include "view/page/tables.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "presentation/text_metrics.h"
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
+#include "view/text_metrics.h"
 
 namespace orrery::page {
 

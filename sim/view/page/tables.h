@@ -9,7 +9,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery::page {
 

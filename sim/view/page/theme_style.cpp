@@ -1,8 +1,8 @@
-#include "export/page/theme_style.h"
+#include "view/page/theme_style.h"
 
 #include <fmt/format.h>
 
-#include "presentation/theme.h"
+#include "view/theme.h"
 
 namespace orrery::page {
 namespace {

@@ -1,4 +1,4 @@
-// Gives a page the colours of presentation/theme.h, as CSS variables.
+// Gives a page the colours of view/theme.h, as CSS variables.
 #pragma once
 
 #include <string>

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "core/life_cycle.h"
-#include "presentation/cards/activity.h"
-#include "presentation/cards/content_reader.h"
-#include "presentation/cards/phrases.h"
+#include "base/core/life_cycle.h"
+#include "view/cards/activity.h"
+#include "view/cards/content_reader.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::scene {
 
@@ -58,7 +58,7 @@ inline void put_after_warnings(Card& card, Part part) {
 // fault elsewhere could be the cause as well.
 inline RecordId first_crash(const RunInput& input, const GroupSpec& group, RecordId now) {
   constexpr std::size_t kSearched = 100;
-  for (const gui::FaultSpan& fault : input.marks.faults())
+  for (const view::FaultSpan& fault : input.marks.faults())
     if (fault.began <= now && std::ranges::find_first_of(fault.hit, group.nodes) == fault.hit.end()) return now;
   for (const run_file::Event& crash : input.file.events_of(RecordKind::crashed, kNoName, RecordId{1}, kSearched))
     if (std::ranges::binary_search(group.nodes, crash.record.node) &&
@@ -68,9 +68,9 @@ inline RecordId first_crash(const RunInput& input, const GroupSpec& group, Recor
 }
 
 // The latest `configure` that has reached the group, after which its policies may differ from the scenario's.
-inline const gui::FaultSpan* reconfiguration_of(const RunInput& input, const GroupSpec& group, RecordId now) {
-  const std::vector<gui::FaultSpan>& faults = input.marks.faults();
-  const auto found = std::find_if(faults.rbegin(), faults.rend(), [&](const gui::FaultSpan& fault) {
+inline const view::FaultSpan* reconfiguration_of(const RunInput& input, const GroupSpec& group, RecordId now) {
+  const std::vector<view::FaultSpan>& faults = input.marks.faults();
+  const auto found = std::find_if(faults.rbegin(), faults.rend(), [&](const view::FaultSpan& fault) {
     return fault.verb == name_id("configure") && fault.began <= now &&
            std::ranges::find_first_of(fault.hit, group.nodes) != fault.hit.end();
   });

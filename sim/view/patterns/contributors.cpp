@@ -1,9 +1,9 @@
 // The table of what the patterns add to the scene.
-#include "presentation/cards/content_reader.h"
-#include "presentation/claim/headline.h"
-#include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/event_cards.h"
-#include "presentation/patterns/replicas/replica_cards.h"
+#include "view/cards/content_reader.h"
+#include "view/claim/headline.h"
+#include "view/patterns/call_cards.h"
+#include "view/patterns/event_cards.h"
+#include "view/patterns/replicas/replica_cards.h"
 
 namespace orrery::scene {
 

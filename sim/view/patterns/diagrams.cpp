@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
 
 namespace orrery::picture {
 

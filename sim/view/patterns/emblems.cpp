@@ -1,9 +1,9 @@
-#include "presentation/patterns/emblems.h"
+#include "view/patterns/emblems.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "presentation/scene/sheet.h"
+#include "view/scene/sheet.h"
 
 namespace orrery::picture {
 namespace {
@@ -23,7 +23,7 @@ class EmblemSheet {
   // A curve that is horizontal at both ends.
   EmblemSheet& flow(Point from, Point to, Ink ink, double width = 4) {
     constexpr int kSteps = 16;
-    gui::Polyline points(kSteps + 1);
+    view::Polyline points(kSteps + 1);
     for (int step = 0; step <= kSteps; ++step) {
       const double share = 1.0 * step / kSteps;
       points[step] = {std::lerp(from.x, to.x, share), std::lerp(from.y, to.y, share * share * (3 - 2 * share))};
@@ -32,7 +32,7 @@ class EmblemSheet {
     return *this;
   }
 
-  EmblemSheet& line(gui::Vec2 from, gui::Vec2 to, Ink ink) {
+  EmblemSheet& line(view::Vec2 from, view::Vec2 to, Ink ink) {
     sheet_.line({from, to}, {ink}, 3);
     sheet_.dot(from, 6, {ink});
     return *this;

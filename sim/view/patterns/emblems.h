@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery::picture {
 

@@ -1,16 +1,16 @@
-#include "presentation/patterns/event_cards.h"
+#include "view/patterns/event_cards.h"
 
 #include <algorithm>
 #include <deque>
 
 #include <fmt/format.h>
 
-#include "presentation/claim/damage.h"
-#include "presentation/patterns/cqrs/projection_model.h"
-#include "presentation/patterns/event_sourcing/log_model.h"
-#include "presentation/patterns/publish_subscribe/topic_model.h"
-#include "presentation/record_feed.h"
-#include "run_file/looks.h"
+#include "run/run_file/looks.h"
+#include "view/claim/damage.h"
+#include "view/patterns/cqrs/projection_model.h"
+#include "view/patterns/event_sourcing/log_model.h"
+#include "view/patterns/publish_subscribe/topic_model.h"
+#include "view/record_feed.h"
 
 namespace orrery::scene::events {
 
@@ -82,7 +82,7 @@ bool CardWriter::is_up(Nodes nodes) const {
 }
 
 bool CardWriter::is_disk_stalled(const GroupSpec& store) const {
-  return std::ranges::any_of(run.marks.inForce(now), [&](const gui::FaultSpan* fault) {
+  return std::ranges::any_of(run.marks.inForce(now), [&](const view::FaultSpan* fault) {
     return fault->verb == name_id("stall") && std::ranges::includes(fault->hit, store.nodes);
   });
 }

@@ -3,9 +3,9 @@
 
 #include <functional>
 
-#include "presentation/cards/content_reader.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/patterns/diagrams/canvas.h"
+#include "view/cards/content_reader.h"
+#include "view/cards/phrases.h"
+#include "view/patterns/diagrams/canvas.h"
 
 namespace orrery::picture::diagrams {
 class LogModel;

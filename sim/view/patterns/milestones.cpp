@@ -1,12 +1,12 @@
 // The table of the patterns' events that begin a chapter of the timeline.
+#include "parts/calls/breaker/breaker_events.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/ambassador/connection_events.h"
-#include "patterns/sharding/sharding_events.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "presentation/marks.h"
-#include "services/calls/breaker/breaker_events.h"
-#include "services/deployment/deployment_events.h"
+#include "view/marks.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 std::span<const Milestone> milestones() {
   static constexpr Milestone kMilestones[] = {
@@ -36,4 +36,4 @@ std::span<const Milestone> milestones() {
   return kMilestones;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

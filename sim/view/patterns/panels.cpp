@@ -1,5 +1,5 @@
 // The table of the patterns' panels.
-#include "presentation/patterns/panels/panel_kinds.h"
+#include "view/patterns/panels/panel_kinds.h"
 
 namespace orrery::picture {
 

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "patterns/registry.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 inline bool kindRecords(const NodeKind& kind, NameId event) {
   return std::ranges::count(kind.events, event, &DomainEvent::id) > 0;
@@ -35,4 +35,4 @@ inline std::vector<std::string> groupsRecording(const run_file::RunFile& file, N
   return groupsWhoseKind(file, [&](const NodeKind& kind) { return kindRecords(kind, event); });
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

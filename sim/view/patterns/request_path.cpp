@@ -6,8 +6,8 @@
 
 #include "patterns/strangler_fig/route.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "presentation/patterns/call_cards.h"
-#include "presentation/request_trace.h"
+#include "view/patterns/call_cards.h"
+#include "view/request_trace.h"
 
 namespace orrery::scene {
 namespace call_cards {
@@ -38,13 +38,13 @@ class RequestPath final : public Contributor {
     if (input_.marks.faults().empty()) content.links.clear();
     if (!input_.marks.inForce(frame.event).empty() || !choose_request(frame)) return;
     std::set<std::pair<const GroupSpec*, const GroupSpec*>> passed;
-    const gui::Hop* last = nullptr;
+    const view::Hop* last = nullptr;
     std::set<std::string> patterns;
     std::string via;
     std::map<NodeId, const GroupSpec*> next_of;
-    for (const gui::Hop& hop : trace_.hops) {
+    for (const view::Hop& hop : trace_.hops) {
       const GroupSpec *from = input_.system.group_of(hop.from), *to = input_.system.group_of(hop.to);
-      if (hop.kind == gui::Hop::Kind::response || hop.hasFailed || from == nullptr || to == nullptr || from == to ||
+      if (hop.kind == view::Hop::Kind::response || hop.hasFailed || from == nullptr || to == nullptr || from == to ||
           is_hidden(*from) || is_hidden(*to) || !passed.insert(std::minmax(from, to)).second)
         continue;
       content.links.push_back({.from = from->name, .to = to->name, .step = static_cast<int>(passed.size())});
@@ -84,8 +84,8 @@ class RequestPath final : public Contributor {
     const Instant until = std::max(regular, rerouted + period * 3 / 8);
     if (regular == Instant::start() || until > frame.time) return false;
     if (traced_ != until) {
-      const auto invoked = gui::requestNear(input_.file, input_.file.last_until(until - period / 4), std::nullopt);
-      trace_ = invoked ? gui::traceRequest(input_.file, *invoked, until) : gui::RequestTrace();
+      const auto invoked = view::requestNear(input_.file, input_.file.last_until(until - period / 4), std::nullopt);
+      trace_ = invoked ? view::traceRequest(input_.file, *invoked, until) : view::RequestTrace();
       traced_ = until;
     }
     return trace_.began >= rerouted && !is_superseded(frame);
@@ -138,7 +138,7 @@ class RequestPath final : public Contributor {
 
   const RunInput input_;
   std::optional<Instant> traced_;
-  gui::RequestTrace trace_;
+  view::RequestTrace trace_;
 };
 
 }  // namespace

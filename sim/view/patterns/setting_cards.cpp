@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
+#include "base/text/words.h"
 #include "patterns/registry.h"
-#include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/event_sourcing/log_model.h"
-#include "text/words.h"
+#include "view/patterns/call_cards.h"
+#include "view/patterns/event_sourcing/log_model.h"
 
 namespace orrery::scene {
 namespace call_cards {

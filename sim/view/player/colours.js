@@ -1,4 +1,4 @@
-// Colour roles. sim/export/page/theme_style.h defines the CSS variables of both themes.
+// Colour roles. sim/view/page/theme_style.h defines the CSS variables of both themes.
 
 /** @typedef {import("./types.js").Colour} Colour */
 

@@ -1,4 +1,4 @@
-// The events of a run, in columns. sim/export/page/events.h defines their encoding.
+// The events of a run, in columns. sim/view/page/events.h defines their encoding.
 import { countUpTo, durationText } from "./support.js";
 
 const LONGEST_CHAIN = 40;

@@ -1,4 +1,4 @@
-// Paints and hit-tests picture::Shape (sim/presentation/picture.h). It knows no pattern.
+// Paints and hit-tests picture::Shape (sim/view/picture.h). It knows no pattern.
 import { colour, cssColour, inkOn, textColour } from "./colours.js";
 import { page } from "./data.js";
 import { clamp } from "./support.js";

@@ -1,4 +1,4 @@
-// The data that sim/export/page writes into the page. Times are nanoseconds unless stated otherwise. A "position" is
+// The data that sim/view/page writes into the page. Times are nanoseconds unless stated otherwise. A "position" is
 // an event's index in the exported part of its run; a "count" is the number of those events that have happened.
 
 /** @typedef {[number, number]} Point */

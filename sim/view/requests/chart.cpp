@@ -1,4 +1,4 @@
-#include "presentation/requests/chart.h"
+#include "view/requests/chart.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/text_metrics.h"
-#include "presentation/timeline_axis.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "view/cards/phrases.h"
+#include "view/text_metrics.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::requests {
 namespace {
@@ -70,7 +70,7 @@ class ChartAxis {
         if (time != Instant::max()) all.emplace_back(x(time), to_text(time, precision));
       return all;
     }
-    for (const auto& tick : gui::TimelineAxis({Instant::start(), length()}, width_).ticks(70))
+    for (const auto& tick : view::TimelineAxis({Instant::start(), length()}, width_).ticks(70))
       if (tick.isMajor)
         all.emplace_back(left_ + tick.x, tick.time == Instant::start() ? "0" : exact_text(tick.time.since_start()));
     return all;

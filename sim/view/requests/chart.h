@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery::requests {
 

@@ -1,11 +1,11 @@
-#include "presentation/requests/client_requests.h"
+#include "view/requests/client_requests.h"
 
 #include <algorithm>
 
-#include "kit/node_kind.h"
-#include "kit/store_operations.h"
-#include "kit/system_graph.h"
-#include "presentation/record_feed.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
+#include "parts/kit/system_graph.h"
+#include "view/record_feed.h"
 
 namespace orrery::requests {
 

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "presentation/requests/history.h"
-#include "run_file/run_file.h"
+#include "parts/metrics/read_ages.h"
+#include "run/run_file/run_file.h"
 #include "scenario/scenario.h"
-#include "services/metrics/read_ages.h"
+#include "view/requests/history.h"
 
 namespace orrery::requests {
 

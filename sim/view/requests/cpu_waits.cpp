@@ -1,11 +1,11 @@
-#include "presentation/requests/cpu_waits.h"
+#include "view/requests/cpu_waits.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/resource_events.h"
-#include "presentation/cards/phrases.h"
+#include "base/core/resource_events.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::requests {
 namespace {

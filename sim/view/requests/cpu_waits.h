@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "presentation/requests/chart.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
+#include "view/requests/chart.h"
 
 namespace orrery::requests {
 

@@ -1,10 +1,10 @@
-#include "presentation/requests/history.h"
+#include "view/requests/history.h"
 
 #include <algorithm>
 #include <map>
 
-#include "core/check.h"
-#include "kit/store_operations.h"
+#include "base/core/check.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery::requests {
 namespace {

@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-#include "core/record.h"
+#include "base/core/record.h"
 
 namespace orrery::requests {
 

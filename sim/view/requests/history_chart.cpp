@@ -1,13 +1,13 @@
-#include "presentation/requests/history_chart.h"
+#include "view/requests/history_chart.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
-#include "presentation/cards/phrases.h"
-#include "run_file/closing.h"
+#include "parts/kit/client_records.h"
+#include "run/run_file/closing.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::requests {
 namespace {

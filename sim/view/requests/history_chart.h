@@ -1,8 +1,8 @@
 // The chart of a key's history, with one row for each client.
 #pragma once
 
-#include "presentation/requests/chart.h"
-#include "presentation/requests/client_requests.h"
+#include "view/requests/chart.h"
+#include "view/requests/client_requests.h"
 
 namespace orrery::requests {
 

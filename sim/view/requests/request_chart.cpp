@@ -1,4 +1,4 @@
-#include "presentation/requests/request_chart.h"
+#include "view/requests/request_chart.h"
 
 #include <algorithm>
 #include <map>
@@ -6,17 +6,17 @@
 
 #include <fmt/format.h>
 
-#include "core/critical_path.h"
+#include "base/core/critical_path.h"
+#include "parts/calls/call_events.h"
+#include "parts/metrics/duplicate_effects.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/store_events.h"
 #include "patterns/registry.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/request_trace.h"
-#include "presentation/requests/request_events.h"
-#include "presentation/requests/span_bars.h"
-#include "run_file/event_text.h"
-#include "services/calls/call_events.h"
-#include "services/metrics/duplicate_effects.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
+#include "run/run_file/event_text.h"
+#include "view/cards/phrases.h"
+#include "view/request_trace.h"
+#include "view/requests/request_events.h"
+#include "view/requests/span_bars.h"
 
 namespace orrery::requests {
 namespace {
@@ -192,7 +192,7 @@ class RequestCharter {
     Bar wait = backlog_bar(file_, processing);
     if (wait.from < wait.to) steps_.push_back({{&processing, wait.from, wait.to}, row, std::move(wait)});
     if (processing.end != Span::End::ok) return;
-    const auto result = gui::resultOf(file_, processing, request_.invoked);
+    const auto result = view::resultOf(file_, processing, request_.invoked);
     const bool is_marked = result && !label_of(result->record.name).empty();
     if (!is_marked)
       add(row,

@@ -4,10 +4,10 @@
 
 #include <span>
 
-#include "kit/system_graph.h"
-#include "presentation/request_tree.h"
-#include "presentation/requests/chart.h"
-#include "presentation/requests/history.h"
+#include "parts/kit/system_graph.h"
+#include "view/request_tree.h"
+#include "view/requests/chart.h"
+#include "view/requests/history.h"
 
 namespace orrery::requests {
 

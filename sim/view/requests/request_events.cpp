@@ -1,13 +1,13 @@
-#include "presentation/requests/request_events.h"
+#include "view/requests/request_events.h"
 
 #include <algorithm>
 
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/store_events.h"
 #include "patterns/registry.h"
-#include "presentation/record_feed.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
+#include "view/record_feed.h"
 
 namespace orrery::requests {
 namespace {

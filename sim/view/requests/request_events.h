@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::requests {
 

@@ -1,11 +1,11 @@
-#include "presentation/requests/request_viewer.h"
+#include "view/requests/request_viewer.h"
 
 #include <algorithm>
 #include <set>
 
-#include "presentation/requests/history_chart.h"
-#include "presentation/requests/request_chart.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
+#include "view/requests/history_chart.h"
+#include "view/requests/request_chart.h"
 
 namespace orrery::requests {
 namespace {
@@ -17,7 +17,7 @@ std::int64_t first_case_of(const run_file::RunFile& file, const RunFinding& find
       for (const DataIncident& loss : account.losses)
         if (loss.record == finding.record && account.loser(loss) == finding.subject) return loss.operation;
   const auto event = finding.record == RecordId{} ? std::nullopt : file.event(finding.record);
-  return event ? gui::operationNamedBy(*event) : 0;
+  return event ? view::operationNamedBy(*event) : 0;
 }
 
 Duration wait_of(const Access& request, Instant end) {
@@ -124,7 +124,7 @@ void RequestViewer::show(bool wants_history) {
   has_history_ = is_wrong() || (history.size() > 1 && std::ranges::any_of(history, &Access::is_read));
   shows_history_ = wants_history && has_history_;
   const RequestTree tree(file_, invoked);
-  trace_ = gui::traceRequest(file_, invoked, tree);
+  trace_ = view::traceRequest(file_, invoked, tree);
   chart_ = shows_history_ ? history_chart(file_, requests_, *request())
                           : request_chart(file_, *request(), tree, events_.about(invoked), system_in(scenario_));
 }

@@ -4,11 +4,11 @@
 #include <optional>
 #include <vector>
 
-#include "presentation/request_trace.h"
-#include "presentation/requests/chart.h"
-#include "presentation/requests/client_requests.h"
-#include "presentation/requests/request_events.h"
 #include "run/request_name.h"
+#include "view/request_trace.h"
+#include "view/requests/chart.h"
+#include "view/requests/client_requests.h"
+#include "view/requests/request_events.h"
 
 namespace orrery::requests {
 
@@ -42,7 +42,7 @@ class RequestViewer {
   RecordId moment() const;
   const Chart& chart() const { return chart_; }
   // For the scene. A call whose attempt fails is marked as failed.
-  const gui::RequestTrace& trace() const { return trace_; }
+  const view::RequestTrace& trace() const { return trace_; }
 
  private:
   void list_all(const Access* shown);
@@ -58,7 +58,7 @@ class RequestViewer {
   std::size_t position_ = 0;
   bool has_history_ = false, shows_history_ = false;
   Chart chart_;
-  gui::RequestTrace trace_;
+  view::RequestTrace trace_;
 };
 
 }  // namespace orrery::requests

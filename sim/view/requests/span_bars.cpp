@@ -1,23 +1,23 @@
-#include "presentation/requests/span_bars.h"
+#include "view/requests/span_bars.h"
 
 #include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
 
-#include "core/life_cycle.h"
-#include "core/resource_events.h"
-#include "kit/store_operations.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/event_prose.h"
-#include "presentation/request_tree.h"
-#include "presentation/requests/cpu_waits.h"
-#include "presentation/requests/request_events.h"
-#include "run_file/instances.h"
-#include "run_file/json_text.h"
-#include "run_file/span_messages.h"
-#include "services/calls/spans.h"
-#include "services/protocol/service_events.h"
+#include "base/core/life_cycle.h"
+#include "base/core/resource_events.h"
+#include "parts/calls/spans.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/service_events.h"
+#include "run/run_file/instances.h"
+#include "run/run_file/json_text.h"
+#include "run/run_file/span_messages.h"
+#include "view/cards/phrases.h"
+#include "view/event_prose.h"
+#include "view/request_tree.h"
+#include "view/requests/cpu_waits.h"
+#include "view/requests/request_events.h"
 
 namespace orrery::requests {
 namespace {
@@ -48,7 +48,7 @@ std::string absence_note(const RunFile& file, NodeId node, const Bar& bar) {
 }
 
 std::string reason_text(const RunFile& file, NameId reason) {
-  return label_of(reason).empty() ? gui::spacedName(file.name(reason)) : std::string(label_of(reason));
+  return label_of(reason).empty() ? view::spacedName(file.name(reason)) : std::string(label_of(reason));
 }
 
 // "get key 7 = 12 (v3)", or "get ok" if the answer has no data.
@@ -89,7 +89,7 @@ std::string silence_note(const RunFile& file, const SpanNode& attempt, const Bar
   for (const auto* message : {&call, &response})
     if (*message && (*message)->record.kind == RecordKind::dropped)
       return fmt::format(" ({} lost: {})", message == &call ? "call" : "answer",
-                         gui::spacedName(file.name(static_cast<NameId>((*message)->record.c))));
+                         view::spacedName(file.name(static_cast<NameId>((*message)->record.c))));
   const bool is_on_its_way = attempt.form != Span::Form::protocol && (!call || call->record.id > attempt.ended_by);
   return attempt.end == Span::End::timeout && is_on_its_way ? " (call not received in time)" : "";
 }

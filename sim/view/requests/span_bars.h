@@ -3,9 +3,9 @@
 
 #include <vector>
 
-#include "core/critical_path.h"
-#include "presentation/requests/chart.h"
-#include "run_file/run_file.h"
+#include "base/core/critical_path.h"
+#include "run/run_file/run_file.h"
+#include "view/requests/chart.h"
 
 namespace orrery::requests {
 

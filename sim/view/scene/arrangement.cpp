@@ -1,4 +1,4 @@
-#include "presentation/scene/arrangement.h"
+#include "view/scene/arrangement.h"
 
 #include <algorithm>
 #include <cmath>

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "presentation/scene/plan.h"
+#include "view/scene/plan.h"
 
 namespace orrery::scene {
 

@@ -1,11 +1,11 @@
-#include "presentation/scene/blocks.h"
+#include "view/scene/blocks.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "presentation/scene/card_drawing.h"
+#include "view/scene/card_drawing.h"
 
 namespace orrery::scene {
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <tuple>
 
-#include "presentation/scene/plan.h"
+#include "view/scene/plan.h"
 
 namespace orrery::scene {
 

@@ -1,4 +1,4 @@
-#include "presentation/scene/card_drawing.h"
+#include "view/scene/card_drawing.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "presentation/scene/part_drawing.h"
+#include "view/scene/part_drawing.h"
 
 namespace orrery::scene {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "presentation/scene/plan.h"
+#include "view/scene/plan.h"
 
 namespace orrery::scene {
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <span>
 
-#include "presentation/scene/plan.h"
+#include "view/scene/plan.h"
 
 namespace orrery::scene {
 

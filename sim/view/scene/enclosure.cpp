@@ -1,6 +1,6 @@
 // The enclosed region is a set of cells in a grid. Shortest paths join the inside rectangles to a tree. The tree then
 // grows by cells that do not change its topology ("simple points"), so it never gets a hole and has one outline.
-#include "presentation/scene/enclosure.h"
+#include "view/scene/enclosure.h"
 
 #include <algorithm>
 #include <array>

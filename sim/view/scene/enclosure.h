@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "presentation/scene/sheet.h"
+#include "view/scene/sheet.h"
 
 namespace orrery::scene {
 

@@ -3,7 +3,7 @@
 #include <cmath>
 #include <numeric>
 
-#include "presentation/scene/layout.h"
+#include "view/scene/layout.h"
 
 namespace orrery::scene {
 

@@ -1,4 +1,4 @@
-#include "presentation/scene/grid_arrangement.h"
+#include "view/scene/grid_arrangement.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,7 +2,7 @@
 // few. On a grid, a swap changes only the lines of two boxes, and the lanes between the rows stay free for long lines.
 #pragma once
 
-#include "presentation/scene/arrangement.h"
+#include "view/scene/arrangement.h"
 
 namespace orrery::scene {
 

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "presentation/scene/card_drawing.h"
-#include "presentation/scene/drawing.h"
+#include "view/scene/card_drawing.h"
+#include "view/scene/drawing.h"
 
 namespace orrery::scene {
 

@@ -3,7 +3,7 @@
 #include <cmath>
 #include <map>
 
-#include "presentation/scene/drawing.h"
+#include "view/scene/drawing.h"
 
 namespace orrery::scene {
 

@@ -1,4 +1,4 @@
-#include "presentation/scene/layout.h"
+#include "view/scene/layout.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,7 +7,7 @@
 
 #include <fmt/ranges.h>
 
-#include "presentation/scene/grid_arrangement.h"
+#include "view/scene/grid_arrangement.h"
 
 namespace orrery::scene {
 

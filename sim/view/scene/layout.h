@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "presentation/scene/blocks.h"
+#include "view/scene/blocks.h"
 
 namespace orrery::scene {
 

@@ -1,4 +1,4 @@
-#include "presentation/scene/lines.h"
+#include "view/scene/lines.h"
 
 #include <algorithm>
 #include <map>
@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "presentation/cards/phrases.h"
+#include "view/cards/phrases.h"
 
 namespace orrery::scene {
 
@@ -292,7 +292,7 @@ std::vector<Line> all_lines(const Drawing& drawing) {
   }
   for (Line& line : lines) mark_if_cut(drawing, line);
   // A numbered message takes the place of the line that it travels.
-  for (const gui::Hop& hop : drawing.overlay.hops)
+  for (const view::Hop& hop : drawing.overlay.hops)
     std::erase_if(lines, [&](const Line& line) {
       const auto joins = [&](NodeId from, NodeId to) { return line.from.has(from) && line.to.has(to); };
       return hop.sent <= drawing.time && (joins(hop.from, hop.to) || joins(hop.to, hop.from));

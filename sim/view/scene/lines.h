@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "presentation/scene/drawing.h"
+#include "view/scene/drawing.h"
 
 namespace orrery::scene {
 

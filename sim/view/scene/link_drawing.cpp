@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "presentation/scene/drawing.h"
-#include "presentation/scene/lines.h"
+#include "view/scene/drawing.h"
+#include "view/scene/lines.h"
 
 namespace orrery::scene {
 
@@ -16,7 +16,7 @@ namespace {
 void draw_switch(Sheet& sheet, Vec2 hinge, Vec2 contact, LinkNote::Switch state) {
   using enum LinkNote::Switch;
   const Colour colour{state == open ? Ink::refusing : state == half_open ? Ink::undecided : Ink::good};
-  const Vec2 along = contact - hinge, turn = gui::unitAt(state == open ? -0.75 : state == half_open ? -0.3 : 0);
+  const Vec2 along = contact - hinge, turn = view::unitAt(state == open ? -0.75 : state == half_open ? -0.3 : 0);
   sheet.line({hinge, hinge + Vec2{along.x * turn.x - along.y * turn.y, along.x * turn.y + along.y * turn.x}}, colour,
              3);
   for (const Vec2 end : {hinge, contact}) sheet.dot(end, std::min(4.0, norm(along) / 6), colour);
@@ -146,7 +146,7 @@ void draw_self_calls(const Drawing& drawing) {
     const Vec2 corner{block.area.right() - 2, std::max(block.area.y, kRadius + 1)};
     Polyline loop;
     for (int step = 0; step <= kSteps; ++step)
-      loop.push_back(corner + gui::unitAt(std::numbers::pi * (1 + 1.45 * step / kSteps)) * kRadius);
+      loop.push_back(corner + view::unitAt(std::numbers::pi * (1 + 1.45 * step / kSteps)) * kRadius);
     const Ink harm = measured(drawing.content, {block.area, group.nodes}, {block.area, group.nodes}).harm;
     Shape& shape = drawing.sheet.line(loop, is_emphasised(harm) ? Colour{harm} : tinted(Ink::serving, 0.5), 2);
     shape.has_arrow = true;

@@ -4,8 +4,8 @@
 
 #include <fmt/ranges.h>
 
-#include "presentation/scene/drawing.h"
-#include "presentation/scene/part_drawing.h"
+#include "view/scene/drawing.h"
+#include "view/scene/part_drawing.h"
 
 namespace orrery::scene {
 
@@ -48,11 +48,11 @@ void draw_hops(const Drawing& drawing) {
     Polyline way;
     std::vector<std::size_t> numbers;
     Ink ink = Ink::good;
-    std::map<bool, const gui::Hop*> latest;  // by whether it goes against the way
+    std::map<bool, const view::Hop*> latest;  // by whether it goes against the way
   };
   std::vector<Leg> legs;
   std::size_t number = 0;
-  for (const gui::Hop& hop : drawing.overlay.hops) {
+  for (const view::Hop& hop : drawing.overlay.hops) {
     ++number;
     const Polyline way = way_between(drawing, hop.from, hop.to, 80);
     if (way.empty() || hop.sent > drawing.time) continue;
@@ -64,7 +64,7 @@ void draw_hops(const Drawing& drawing) {
     const auto known = std::ranges::find_if(legs, [&](const Leg& leg) { return leg.way == way || is_back(leg); });
     Leg& leg = known != legs.end() ? *known : legs.emplace_back(Leg{way, {}, {}, {}});
     leg.numbers.push_back(number);
-    leg.ink = hop.hasFailed ? Ink::refusing : hop.kind == gui::Hop::Kind::event ? Ink::slow : Ink::good;
+    leg.ink = hop.hasFailed ? Ink::refusing : hop.kind == view::Hop::Kind::event ? Ink::slow : Ink::good;
     leg.latest[leg.way != way] = &hop;
   }
   for (const Leg& leg : legs) {

@@ -1,4 +1,4 @@
-#include "presentation/scene/part_drawing.h"
+#include "view/scene/part_drawing.h"
 
 #include <algorithm>
 #include <cmath>
@@ -141,7 +141,7 @@ double draw_rows(Sheet& sheet, const Part& part, const Rect& room) {
 double draw_ring(Sheet& sheet, const Part& part, const Rect& room) {
   constexpr double kThickness = 24;
   const double diameter = std::min({room.width, room.height, kRingMax}), radius = (diameter - kThickness) / 2;
-  const double around = gui::kTurn * radius, total = total_share(part);
+  const double around = view::kTurn * radius, total = total_share(part);
   const Vec2 centre{room.centre().x, room.y + diameter / 2};
   double turn = 0;
   for (const Item& item : joined_items(part, around)) {
@@ -157,7 +157,7 @@ double draw_ring(Sheet& sheet, const Part& part, const Rect& room) {
     arc.subject = item.subject;
     if (!item.text.empty() && share * around > kThickness && text_width(item.text, kStrong) < kThickness - 4) {
       // The disc lets renderers choose a text colour that shows on the arc.
-      Shape& name = sheet.dot(centre + gui::unitAt(gui::kTurn * (turn + share / 2 - 0.25)) * radius, 10,
+      Shape& name = sheet.dot(centre + view::unitAt(view::kTurn * (turn + share / 2 - 0.25)) * radius, 10,
                               colour.opacity < 1 ? Colour{} : colour);
       name.text = item.text;
       name.is_bold = true;

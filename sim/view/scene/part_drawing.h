@@ -1,7 +1,7 @@
 // Draws one part of a card.
 #pragma once
 
-#include "presentation/scene/sheet.h"
+#include "view/scene/sheet.h"
 
 namespace orrery::scene {
 

@@ -1,9 +1,9 @@
-#include "presentation/scene/plan.h"
+#include "view/scene/plan.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "presentation/scene/layout.h"
+#include "view/scene/layout.h"
 
 namespace orrery::scene {
 

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "presentation/scene/enclosure.h"
-#include "presentation/scene/routing.h"
-#include "presentation/scene/survey.h"
+#include "view/scene/enclosure.h"
+#include "view/scene/routing.h"
+#include "view/scene/survey.h"
 
 namespace orrery::scene {
 

@@ -1,4 +1,4 @@
-#include "presentation/scene/routing.h"
+#include "view/scene/routing.h"
 
 #include <algorithm>
 #include <cmath>
@@ -11,15 +11,15 @@ namespace {
 constexpr Vec2 kRight{1, 0}, kLeft{-1, 0}, kDown{0, 1}, kUp{0, -1};
 
 // The middle of a box's side, facing outwards.
-gui::Pose port(const Rect& box, Vec2 side) {
+view::Pose port(const Rect& box, Vec2 side) {
   return {box.centre() + Vec2{side.x * box.width / 2, side.y * box.height / 2}, side};
 }
 
 // A cubic Bézier curve. It bulges by `bulge` where an end faces away from the other.
-Polyline curve(gui::Pose from, gui::Pose to, double bulge = 24) {
+Polyline curve(view::Pose from, view::Pose to, double bulge = 24) {
   constexpr int kSteps = 20;
   const bool is_corner = dot(from.heading, to.heading) == 0;
-  const auto handle = [&](gui::Pose end, Vec2 other) {
+  const auto handle = [&](view::Pose end, Vec2 other) {
     const double ahead = dot(other - end.at, end.heading);
     if (from.heading == to.heading) return end.at + end.heading * (std::max(0.0, ahead) + bulge);
     return end.at + end.heading * (ahead > 0 ? ahead * (is_corner ? 0.85 : 0.5) : bulge);
@@ -36,7 +36,7 @@ Polyline curve(gui::Pose from, gui::Pose to, double bulge = 24) {
 }
 
 // Two curves, joined by a straight lane.
-Polyline through_lane(gui::Pose from, Vec2 entry, Vec2 exit, gui::Pose to) {
+Polyline through_lane(view::Pose from, Vec2 entry, Vec2 exit, view::Pose to) {
   const Vec2 along = (exit - entry) * (1 / std::max(1.0, norm(exit - entry)));
   Polyline points = curve(from, {entry, along * -1});
   const Polyline rest = curve({exit, along}, to);

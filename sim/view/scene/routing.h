@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "presentation/scene/sheet.h"
+#include "view/scene/sheet.h"
 
 namespace orrery::scene {
 

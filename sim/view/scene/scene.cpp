@@ -1,14 +1,14 @@
-#include "presentation/scene/scene.h"
+#include "view/scene/scene.h"
 
 #include <algorithm>
 #include <list>
 
 #include <fmt/format.h>
 
-#include "presentation/scene/card_drawing.h"
-#include "presentation/scene/drawing.h"
-#include "presentation/scene/layout.h"
-#include "run_file/instances.h"
+#include "run/run_file/instances.h"
+#include "view/scene/card_drawing.h"
+#include "view/scene/drawing.h"
+#include "view/scene/layout.h"
 
 namespace orrery::scene {
 
@@ -161,7 +161,7 @@ std::map<std::string, Rect> Scene::areas(const View& view) {
   return found;
 }
 
-picture::Diagram outline_of(const gui::LayoutInput& system, std::vector<Card> cards, const View& view) {
+picture::Diagram outline_of(const view::LayoutInput& system, std::vector<Card> cards, const View& view) {
   const Survey survey = survey_of(system, std::move(cards));
   const Layout layout = adapted({}, survey);
   const Plan plan = plan_of(survey, view, &layout);

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "presentation/cards/content_reader.h"
-#include "presentation/geometry.h"
-#include "presentation/layout_input.h"
-#include "presentation/request_trace.h"
+#include "view/cards/content_reader.h"
+#include "view/geometry.h"
+#include "view/layout_input.h"
+#include "view/request_trace.h"
 
 namespace orrery::scene {
 
@@ -28,17 +28,17 @@ struct View {
 struct Overlay {
   bool names_messages = true;  // paused or in slow motion: single messages, in place of dots that stand for a rate
   std::optional<NodeId> selected = {};
-  std::vector<gui::Hop> hops = {};  // of a followed request or a causal chain: numbered, in place of other messages
-  bool names_all = false;           // in slow motion: also the messages on busy lines
+  std::vector<view::Hop> hops = {};  // of a followed request or a causal chain: numbered, in place of other messages
+  bool names_all = false;            // in slow motion: also the messages on busy lines
 };
 
 struct Rect {
   double x = 0, y = 0, width = 0, height = 0;
   double right() const { return x + width; }
   double bottom() const { return y + height; }
-  gui::Vec2 centre() const { return {x + width / 2, y + height / 2}; }
+  view::Vec2 centre() const { return {x + width / 2, y + height / 2}; }
   Rect grown(double by) const { return {x - by, y - by, width + 2 * by, height + 2 * by}; }
-  bool contains(gui::Vec2 at) const { return x <= at.x && at.x <= right() && y <= at.y && at.y <= bottom(); }
+  bool contains(view::Vec2 at) const { return x <= at.x && at.x <= right() && y <= at.y && at.y <= bottom(); }
   bool overlaps(const Rect& other) const {
     return x < other.right() && other.x < right() && y < other.bottom() && other.y < bottom();
   }
@@ -83,6 +83,6 @@ class Scene {
 };
 
 // The scene of a system that cannot run yet, with a card for each of its nodes. There is at least one.
-picture::Diagram outline_of(const gui::LayoutInput& system, std::vector<Card> cards, const View& view);
+picture::Diagram outline_of(const view::LayoutInput& system, std::vector<Card> cards, const View& view);
 
 }  // namespace orrery::scene

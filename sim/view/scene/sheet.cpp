@@ -1,4 +1,4 @@
-#include "presentation/scene/sheet.h"
+#include "view/scene/sheet.h"
 
 #include <algorithm>
 #include <cmath>
@@ -219,7 +219,7 @@ picture::Diagram Sheet::finish(double scale) {
   return {std::round(bounds_.width * scale), std::round(bounds_.height * scale), std::move(shapes_)};
 }
 
-gui::Pose pose_at(const Polyline& way, double share) { return poseAlong(way, share * polylineLength(way)); }
+view::Pose pose_at(const Polyline& way, double share) { return poseAlong(way, share * polylineLength(way)); }
 
 picture::Motion motion_along(const Polyline& way, Instant from, Instant to, picture::Motion::Outside outside) {
   const auto offset = [&](Vec2 at) { return picture::Point{at.x - way.front().x, at.y - way.front().y}; };

@@ -5,15 +5,15 @@
 #include <string>
 #include <vector>
 
-#include "presentation/scene/scene.h"
-#include "presentation/text_metrics.h"
+#include "view/scene/scene.h"
+#include "view/text_metrics.h"
 
 namespace orrery::scene {
 
-using gui::Polyline;
-using gui::Vec2;
 using picture::Font;
 using picture::Shape;
+using view::Polyline;
+using view::Vec2;
 
 inline constexpr Font kBody{12}, kStrong{12, true}, kTitle{14, true};
 inline constexpr double kLineHeight = 17, kPillHeight = 20, kPillPadding = 7;
@@ -81,7 +81,7 @@ class Sheet {
 
 Rect united(const Rect& a, const Rect& b);
 // The point at a share of the way's length.
-gui::Pose pose_at(const Polyline& way, double share);
+view::Pose pose_at(const Polyline& way, double share);
 // For a shape that is drawn at the start of the way.
 picture::Motion motion_along(const Polyline& way, Instant from, Instant to, picture::Motion::Outside outside);
 

@@ -1,27 +1,27 @@
-#include "presentation/scene/survey.h"
+#include "view/scene/survey.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
-#include "presentation/claim/claim.h"
-#include "presentation/deployments.h"
-#include "presentation/run_scenario.h"
-#include "presentation/scene/sheet.h"
+#include "view/claim/claim.h"
+#include "view/deployments.h"
+#include "view/run_scenario.h"
+#include "view/scene/sheet.h"
 
 namespace orrery::scene {
 
 namespace {
 
-void add_links(Survey& survey, const std::vector<gui::LayoutLink>& links) {
-  using What = gui::LayoutLink::What;
+void add_links(Survey& survey, const std::vector<view::LayoutLink>& links) {
+  using What = view::LayoutLink::What;
   const auto number_of = [&](const std::string& name) {
     return static_cast<std::size_t>(std::ranges::find(survey.groups, name, &SceneGroup::name) - survey.groups.begin());
   };
-  for (const gui::LayoutLink& link : links) {
+  for (const view::LayoutLink& link : links) {
     GroupLink added{number_of(link.from), number_of(link.to), link.what != What::knows};
-    added.has_callback = link.what == What::calls && std::ranges::any_of(links, [&](const gui::LayoutLink& back) {
+    added.has_callback = link.what == What::calls && std::ranges::any_of(links, [&](const view::LayoutLink& back) {
                            return back.what == What::calls && back.from == link.to && back.to == link.from;
                          });
     if (std::max(added.from, added.to) >= survey.groups.size()) continue;
@@ -101,12 +101,12 @@ void describe(SceneGroup& group, const Group& declared, const Scenario& scenario
     ++group.interest;
 }
 
-Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
+Survey structure_of(const view::LayoutInput& input, const Scenario* scenario) {
   Survey survey;
   const bool has_zones =
       std::ranges::any_of(input.nodes, [&](const auto& node) { return node.zone != input.nodes[0].zone; });
   for (std::uint32_t i = 0; i < input.nodes.size(); ++i) {
-    const gui::LayoutNode& node = input.nodes[i];
+    const view::LayoutNode& node = input.nodes[i];
     if (survey.groups.empty() || survey.groups.back().name != node.group)
       survey.groups.push_back({.name = node.group, .interest = 1});
     survey.groups.back().nodes.push_back(NodeId{i});
@@ -168,20 +168,20 @@ std::set<Instant> instants_to_sample(const ContentReader& reader) {
   std::set<Instant> instants;
   for (std::int64_t i = 1; i <= count; ++i)
     instants.insert(Instant::at(Duration::nanoseconds(file.reached().nanoseconds() / count * i)));
-  for (const gui::FaultSpan& fault : reader.marks().faults()) {
+  for (const view::FaultSpan& fault : reader.marks().faults()) {
     if (std::ssize(instants) >= count + 4) break;
     instants.insert(fault.from +
                     Duration::nanoseconds((fault.to.value_or(file.reached()) - fault.from).nanoseconds() / 2));
   }
-  const std::vector<gui::Mark>& marks = reader.marks().all();
+  const std::vector<view::Mark>& marks = reader.marks().all();
   for (std::size_t i = marks.size() / 8; i < marks.size() && count > 3; i += marks.size() / 8 + 1)
     instants.insert(std::min(file.reached(), marks[i].time + Duration::milliseconds(2)));
   return instants;
 }
 
-void weigh(SceneGroup& group, const std::vector<gui::FaultSpan>& faults, const std::vector<Content>& samples) {
+void weigh(SceneGroup& group, const std::vector<view::FaultSpan>& faults, const std::vector<Content>& samples) {
   bool is_singled_out = false;
-  for (const gui::FaultSpan& fault : faults)
+  for (const view::FaultSpan& fault : faults)
     for (const std::vector<NodeId>* side : {&fault.hit, &fault.fromSide, &fault.toSide}) {
       const auto members = std::ranges::count_if(*side, [&](NodeId node) { return group.has(node); });
       is_singled_out |= members > 0 && members < std::ssize(group.nodes);
@@ -224,7 +224,7 @@ std::string SceneGroup::with_zone(const std::string& title, const std::vector<No
 }
 
 Survey survey_of(ContentReader& reader) {
-  Survey survey = structure_of(gui::layoutInputOf(reader.file()), reader.scenario());
+  Survey survey = structure_of(view::layoutInputOf(reader.file()), reader.scenario());
   run_file::FrameReader frames(reader.file());
   for (const Instant time : instants_to_sample(reader)) survey.samples.push_back(reader.at(frames.at(time)));
   for (SceneGroup& group : survey.groups) {
@@ -235,7 +235,7 @@ Survey survey_of(ContentReader& reader) {
   orient_by_traffic(survey);
   const auto& faults = reader.marks().faults();
   const auto focus = std::ranges::max_element(survey.groups, {}, [&](const SceneGroup& group) {
-    const auto first = std::ranges::find_if(faults, [&](const gui::FaultSpan& fault) {
+    const auto first = std::ranges::find_if(faults, [&](const view::FaultSpan& fault) {
       return std::ranges::any_of(fault.hit.empty() ? fault.toSide : fault.hit,
                                  [&](NodeId node) { return group.has(node); });
     });
@@ -245,14 +245,14 @@ Survey survey_of(ContentReader& reader) {
   return survey;
 }
 
-Survey survey_of(const gui::LayoutInput& input, std::vector<Card> cards) {
+Survey survey_of(const view::LayoutInput& input, std::vector<Card> cards) {
   Survey survey = structure_of(input, nullptr);
   survey.samples.push_back({.nodes = std::move(cards)});
   return survey;
 }
 
 Survey survey_of(const Scenario& scenario, const run_file::RunFile* run) {
-  Survey survey = structure_of(gui::layoutInputOf(scenario), &scenario);
+  Survey survey = structure_of(view::layoutInputOf(scenario), &scenario);
   for (SceneGroup& group : survey.groups) {
     const auto declared = std::ranges::find(scenario.groups, group.name, &Group::name);
     if (run != nullptr)

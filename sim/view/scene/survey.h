@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "presentation/cards/content_reader.h"
-#include "presentation/geometry.h"
-#include "presentation/layout_input.h"
+#include "view/cards/content_reader.h"
+#include "view/geometry.h"
+#include "view/layout_input.h"
 
 namespace orrery::scene {
 
@@ -18,7 +18,7 @@ struct SceneGroup {
   std::vector<NodeId> nodes = {};                   // consecutive
   std::vector<std::string> names = {}, zones = {};  // of the nodes; the zones are empty if the system has only one
   std::string home = {};                            // the one zone that the scenario puts it in, if there are several
-  std::optional<gui::Vec2> place = {};              // from `show.places`
+  std::optional<view::Vec2> place = {};             // from `show.places`
   std::string kind = {};                            // shown on a card without a state; empty where the name says it
   bool is_hidden = false;
   bool are_peers = false;  // its nodes exchange messages
@@ -64,6 +64,6 @@ Survey survey_of(ContentReader& reader);
 // Without samples. It has only those spare nodes that the run uses, if one is given.
 Survey survey_of(const Scenario& scenario, const run_file::RunFile* run = nullptr);
 // Its only sample has these cards, by node.
-Survey survey_of(const gui::LayoutInput& input, std::vector<Card> cards);
+Survey survey_of(const view::LayoutInput& input, std::vector<Card> cards);
 
 }  // namespace orrery::scene

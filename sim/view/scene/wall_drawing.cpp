@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "presentation/scene/drawing.h"
+#include "view/scene/drawing.h"
 
 namespace orrery::scene {
 

@@ -29,7 +29,7 @@ inline Outcome run_on_terminal(const std::vector<std::string>& arguments, int wi
 }
 
 inline std::string golden_path(const std::string& name) {
-  return ORRERY_SOURCE_DIR "/tests/cli/golden/" + name + ".txt";
+  return ORRERY_SOURCE_DIR "/tests/apps/cli/golden/" + name + ".txt";
 }
 
 // With every stretch of white space as one space, so that it does not matter where a line was broken.

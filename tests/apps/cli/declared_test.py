@@ -19,7 +19,7 @@ from pathlib import Path
 import suite
 from harness import WINDOW, ProgramTest
 
-REFERENCE = (Path(__file__).resolve().parents[2] / "docs/reference/commands.md").read_text()
+REFERENCE = (Path(__file__).resolve().parents[3] / "docs/reference/commands.md").read_text()
 SECTIONS = {section.partition("\n")[0]: section for section in REFERENCE.split("\n## ") if "| Option |" in section}
 # The rule of each output, by its command and its first spelling.
 OUTPUTS = {(command, option): rule for command, section in SECTIONS.items()

@@ -6,9 +6,9 @@
 
 #include <catch2/catch.hpp>
 
-#include "cli/cli_fixture.h"
-#include "commands/describe/command_describe.h"
-#include "reference/catalog.h"
+#include "apps/cli/cli_fixture.h"
+#include "apps/cli/describe/command_describe.h"
+#include "scenario/reference/catalog.h"
 #include "support/golden_text.h"
 #include "support/in_child.h"
 #include "support/suite.h"
@@ -112,10 +112,10 @@ TEST_CASE("everything that is listed can be described (swept)", "[slow]") {
   CHECK(described > 20);
 }
 
-// tests/cli/systems has the groups that the examples name, a file a pattern.
+// tests/apps/cli/systems has the groups that the examples name, a file a pattern.
 TEST_CASE("the example of every fault runs as it is printed (swept)", "[slow]") {
   std::string groups;
-  for (const auto& entry : std::filesystem::directory_iterator(ORRERY_SOURCE_DIR "/tests/cli/systems"))
+  for (const auto& entry : std::filesystem::directory_iterator(ORRERY_SOURCE_DIR "/tests/apps/cli/systems"))
     groups += orrery::test::file_text(entry.path().string());
   const std::vector<std::string> verbs = names_listed(orrery_command({"list", "faults"}).out);
   CHECK(verbs.size() >= 20);
@@ -128,7 +128,7 @@ TEST_CASE("the example of every fault runs as it is printed (swept)", "[slow]") 
                             (needs_program ? "  my-program: { kind: program }\n" : "") + "faults:\n" +
                             page.substr(example + 9, page.find("\n\n", example + 9) - example - 9) + "\n");
     std::vector<std::string> arguments{"run", file.path(), "--quiet"};
-    if (needs_program) arguments.emplace_back("--node=my-program=" + ORRERY_SOURCE_DIR "/tests/composition/relay.py");
+    if (needs_program) arguments.emplace_back("--node=my-program=" + ORRERY_SOURCE_DIR "/tests/run/composition/relay.py");
     const Outcome outcome = orrery_command(arguments);
     INFO(verb << ": " << outcome.err);
     // An example may do harm, or meet nothing in this system.

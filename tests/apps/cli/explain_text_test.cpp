@@ -1,10 +1,10 @@
-#include "commands/explain/explain_text.h"
+#include "apps/cli/explain/explain_text.h"
 
 #include <random>
 
 #include <catch2/catch.hpp>
 
-#include "text/words.h"
+#include "base/text/words.h"
 
 namespace orrery::cli {
 

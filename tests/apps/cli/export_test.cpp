@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "cli/cli_fixture.h"
+#include "apps/cli/cli_fixture.h"
 #include "support/golden_text.h"
 #include "support/traced_run.h"
 

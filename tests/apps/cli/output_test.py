@@ -9,7 +9,7 @@ import time
 import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "grade"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "teaching/grade"))
 import suite  # noqa: E402
 from harness import WINDOW  # noqa: E402
 from small_exercise import ExerciseTest, proxy  # noqa: E402

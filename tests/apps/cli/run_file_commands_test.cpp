@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
-#include "cli/cli_fixture.h"
+#include "apps/cli/cli_fixture.h"
 #include "support/golden_text.h"
 #include "support/traced_run.h"
 
@@ -14,7 +14,7 @@ using orrery::test::TemporaryFolder;
 
 namespace {
 
-std::string golden(const std::string& name) { return std::string(ORRERY_SOURCE_DIR) + "/tests/cli/golden/" + name; }
+std::string golden(const std::string& name) { return std::string(ORRERY_SOURCE_DIR) + "/tests/apps/cli/golden/" + name; }
 
 // A directory with the run file of leader-crash, as every question here is asked of it.
 struct LeaderCrash {

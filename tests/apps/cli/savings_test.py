@@ -8,7 +8,7 @@ from pathlib import Path
 import suite
 from harness import ProgramTest
 
-SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
+SCENARIOS = Path(__file__).resolve().parents[3] / "scenarios"
 NAMES = sorted(str(path.relative_to(SCENARIOS).with_suffix("")) for path in SCENARIOS.glob("*/*.yaml")
                if path.parent.name not in ("challenges", "lessons") and not path.name.endswith(".experiment.yaml"))
 SAMPLE = NAMES if "ORRERY_ALL_SCENARIOS" in os.environ else suite.sample(random.Random(1).sample(NAMES, 16), 16)

@@ -74,7 +74,7 @@ TEST_CASE("every shipped scenario runs as it ran when it was reviewed", "[.finge
     }
   }
   for (const auto& [pattern, fingerprints] : pinned) {
-    const std::string golden = ORRERY_SOURCE_DIR "/tests/cli/golden/fingerprints/" + pattern + ".txt";
+    const std::string golden = ORRERY_SOURCE_DIR "/tests/apps/cli/golden/fingerprints/" + pattern + ".txt";
     if (!orrery::test::is_quick_suite()) orrery::test::check_golden_text(golden, fingerprints);
     std::istringstream lines(fingerprints);
     for (std::string line; std::getline(lines, line);)

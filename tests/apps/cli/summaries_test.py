@@ -13,7 +13,7 @@ from xml.etree import ElementTree
 import suite
 from harness import VERDICTS, ProgramTest
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "findings"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "run/findings"))
 from random_systems import faulty_system  # noqa: E402
 
 FIRST, LAST = map(int, os.environ.get("ORRERY_SYSTEMS", "1..6").split(".."))

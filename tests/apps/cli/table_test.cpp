@@ -1,5 +1,5 @@
 // The table of commands: its declarations are complete, and the reference is what they say.
-#include "commands/table.h"
+#include "apps/cli/table.h"
 
 #include <filesystem>
 #include <set>
@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "commands/dispatch/help_text.h"
-#include "commands/dispatch/parser.h"
-#include "commands/run/command_run.h"
+#include "apps/cli/dispatch/help_text.h"
+#include "apps/cli/dispatch/parser.h"
+#include "apps/cli/run/command_run.h"
 #include "support/golden_text.h"
 #include "support/text.h"
 

@@ -5,7 +5,7 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
-#include "cli/cli_fixture.h"
+#include "apps/cli/cli_fixture.h"
 #include "support/golden_text.h"
 #include "support/suite.h"
 #include "support/temporary_folder.h"

@@ -4,16 +4,16 @@
 
 #include <catch2/catch.hpp>
 
-#include "cli/cli_fixture.h"
-#include "composition/contracts.h"
+#include "apps/cli/cli_fixture.h"
 #include "patterns/registry.h"
+#include "run/composition/contracts.h"
 #include "support/golden_text.h"
 
 namespace orrery::test {
 
 namespace {
 
-const std::string kWithShedder = built_file("tests/extension/orrery_with_shedder");
+const std::string kWithShedder = built_file("tests/apps/extension/orrery_with_shedder");
 
 std::vector<std::string> blocks_of_page(const std::string& language) {
   const std::string page = file_text(ORRERY_SOURCE_DIR "/docs/project/development.md");
@@ -39,7 +39,7 @@ std::string all_output(const Outcome& outcome) { return folded(outcome.out + out
 }  // namespace
 
 TEST_CASE("the page quotes the example as it is compiled") {
-  const std::string source = file_text(ORRERY_SOURCE_DIR "/tests/extension/load_shedder.cpp");
+  const std::string source = file_text(ORRERY_SOURCE_DIR "/tests/apps/extension/load_shedder.cpp");
   const std::vector<std::string> blocks = blocks_of_page("cpp");
   CHECK(blocks.size() == 3);
   for (const std::string& block : blocks) CHECK_THAT(source, Catch::Contains(block));

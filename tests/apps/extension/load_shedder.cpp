@@ -1,15 +1,15 @@
 // The node kind that docs/project/development.md builds. A test checks that the page quotes this file.
-#include "extension/load_shedder.h"
+#include "apps/extension/load_shedder.h"
 
 #include <map>
 #include <utility>
 
-#include "services/calls/call_events.h"
-#include "services/calls/caller_set.h"
-#include "services/calls/policies.h"
-#include "services/protocol/health_probe.h"
-#include "services/protocol/service_events.h"
-#include "services/server/server.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/caller_set.h"
+#include "parts/calls/policies.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/protocol/service_events.h"
+#include "parts/server/server.h"
 
 namespace orrery {
 

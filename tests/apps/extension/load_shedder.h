@@ -1,6 +1,6 @@
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

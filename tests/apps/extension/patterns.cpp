@@ -1,5 +1,5 @@
 // Stands in for sim/patterns/patterns.cpp: the new kind, and some built-in ones to combine it with.
-#include "extension/load_shedder.h"
+#include "apps/extension/load_shedder.h"
 #include "patterns/registry.h"
 
 namespace orrery {

@@ -12,7 +12,7 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import { launchWebKit } from "./webkit.mjs";
 
 const { ORRERY_SITE = "build/site", ORRERY_NPM = "build/npm", ORRERY_PROGRAM = "build/release/sim/cli/orrery", ORRERY_BROWSER = "chromium" } = process.env;
-const PATIENCE_MS = 180000, PINNED = "tests/cli/golden/fingerprints";
+const PATIENCE_MS = 180000, PINNED = "tests/apps/cli/golden/fingerprints";
 // What the browsers report if the document is replaced during a call.
 const NAVIGATED = /context was destroyed|Cannot find context|navigated|unload|no such frame|destroyed before query/;
 const load = createRequire(resolve(ORRERY_NPM, "package.json"));

@@ -25,7 +25,7 @@ const cachingServer = root => createServer(({ url }, response) => {
 /** @param {import("node:test").TestContext} t @param {object} [options] of the Visitor */
 export async function openCampus(t, options) {
   const root = mkdtempSync(join(scratch, "host-")), sources = mkdtempSync(join(scratch, "course-"));
-  cpSync("tests/site/course", sources, { recursive: true });
+  cpSync("tests/apps/site/course", sources, { recursive: true });
   writeFileSync(join(root, "blank.html"), "<!DOCTYPE html><title>Another page</title>");
   const server = cachingServer(root);
   await once(server, "listening");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { launch, nativeRun, scratch, serve, Visitor } from "./browser.mjs";
 
-const { ORRERY_SITE, ORRERY_PROGRAM, ORRERY_ALL } = process.env, COURSE = "tests/site/course";
+const { ORRERY_SITE, ORRERY_PROGRAM, ORRERY_ALL } = process.env, COURSE = "tests/apps/site/course";
 /** @param {string[]} words */
 const orrery = (...words) => execFileSync(ORRERY_PROGRAM, words, { encoding: "utf8" });
 /** @param {string} folder @param {string[]} options */

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { test } from "node:test";
-import { callInstance } from "../../sim/web/page/call.js";
+import { callInstance } from "../../../sim/apps/web/page/call.js";
 import { library, nativeRun } from "./browser.mjs";
 
 const { ORRERY_ALL, ORRERY_SLICE = "0" } = process.env;

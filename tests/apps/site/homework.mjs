@@ -6,11 +6,11 @@ import { join, resolve } from "node:path";
 import { scratch } from "./browser.mjs";
 
 const { ORRERY_PROGRAM = "build/release/sim/cli/orrery" } = process.env;
-const PROJECT = "tests/course_project/solution";
+const PROJECT = "tests/teaching/course_project/solution";
 
 export const referenceSolution = name => name === "sharded-store"
   ? Object.fromEntries(readdirSync(PROJECT).filter(file => file.endsWith(".py")).map(file => [file, readFileSync(join(PROJECT, file), "utf8")]))
-  : { "solution.py": readFileSync(`tests/exercises/solutions/${name.replace(/-/g, "_")}.py`, "utf8") };
+  : { "solution.py": readFileSync(`tests/teaching/exercises/solutions/${name.replace(/-/g, "_")}.py`, "utf8") };
 
 export function folderWith(files) {
   const folder = mkdtempSync(join(scratch, "files-"));

@@ -5,9 +5,9 @@ import { createRequire } from "node:module";
 import { dirname, resolve } from "node:path";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { callInstance } from "../../sim/web/page/call.js";
-import { addFiles } from "../../sim/web/page/module_files.js";
-import { startPython } from "../../sim/web/page/python.js";
+import { callInstance } from "../../../sim/apps/web/page/call.js";
+import { addFiles } from "../../../sim/apps/web/page/module_files.js";
+import { startPython } from "../../../sim/apps/web/page/python.js";
 import { siteFiles } from "./course_files.mjs";
 import { folderWith, nativeGrade, nativeJson, referenceSolution } from "./homework.mjs";
 

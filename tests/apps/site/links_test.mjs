@@ -7,7 +7,7 @@ import { moodleFolder, openCampus } from "./campus.mjs";
 
 // What the scripts of 9165588a stored and copied in Chromium, for course/course.yaml in moodleFolder(1).
 // The names of the scenarios are those that the export test of that commit pins.
-const RELEASED = JSON.parse(readFileSync("tests/site/released.9165588a.json", "utf8"));
+const RELEASED = JSON.parse(readFileSync("tests/apps/site/released.9165588a.json", "utf8"));
 
 /** @param {import("./browser.mjs").Visitor} user @param {string} fragment */
 const follow = (user, fragment) => user.page.evaluate(hash => new Promise(done => {

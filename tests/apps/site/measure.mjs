@@ -1,4 +1,4 @@
-// Usage: node tests/site/measure.mjs [SCENARIO | challenges/NAME]..., by default the starters and the challenges. Prints
+// Usage: node tests/apps/site/measure.mjs [SCENARIO | challenges/NAME]..., by default the starters and the challenges. Prints
 // the median milliseconds, over new profiles, from opening a link to its picture, and from a click on Crash to the picture
 // of the new run. For a challenge, it times Check: of the start, or with challenges/NAME=FILE of that design.
 import { readdirSync, readFileSync } from "node:fs";

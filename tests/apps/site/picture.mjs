@@ -1,4 +1,4 @@
-// Usage: node tests/site/picture.mjs FRAGMENT FILE. Takes the manual's picture of the live page, after a click on the leader.
+// Usage: node tests/apps/site/picture.mjs FRAGMENT FILE. Takes the manual's picture of the live page, after a click on the leader.
 import { launch, offlinePage, Visitor } from "./browser.mjs";
 
 launch().then(async browser => {

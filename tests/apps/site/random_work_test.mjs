@@ -8,7 +8,7 @@ import { HEAD, ITEMS, openStudent } from "./student.mjs";
 
 const { ORRERY_ALL, ORRERY_SLICE = "0" } = process.env;
 const SEEDS = ORRERY_ALL ? 8 : 2, VISITS = 8, ACTIONS_PER_VISIT = 4;
-const SKELETON = readFileSync("tests/site/course/one/echo/skeleton.py", "utf8");
+const SKELETON = readFileSync("tests/apps/site/course/one/echo/skeleton.py", "utf8");
 
 /** The present text of some work, and what must be kept of it. Each text comes from the test, and not from the storage. */
 class Model {

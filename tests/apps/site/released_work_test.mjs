@@ -7,8 +7,8 @@ import { isDeepStrictEqual } from "node:util";
 import { openCampus } from "./campus.mjs";
 
 // Both were recorded from that page in Chromium, at the folder "a". `course` has the files of the lecturer.
-const RELEASED = JSON.parse(readFileSync("tests/site/released.d752f762.json", "utf8"));
-const BACKUP = readFileSync("tests/site/released.backup.d752f762.json", "utf8"), { entries } = JSON.parse(BACKUP);
+const RELEASED = JSON.parse(readFileSync("tests/apps/site/released.d752f762.json", "utf8"));
+const BACKUP = readFileSync("tests/apps/site/released.backup.d752f762.json", "utf8"), { entries } = JSON.parse(BACKUP);
 
 /** @param {string} kind @param {string} [name] */
 const entryOf = (kind, name) => entries.find(entry => entry.kind === kind && (!name || entry.name === name));

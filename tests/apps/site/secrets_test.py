@@ -15,12 +15,12 @@ from pathlib import Path
 
 from nested_data import inner_parts
 
-ROOT = Path(__file__).resolve().parents[2]
-SITE, COURSE = Path(os.environ["ORRERY_SITE"]), ROOT / "tests/site/course"
+ROOT = Path(__file__).resolve().parents[3]
+SITE, COURSE = Path(os.environ["ORRERY_SITE"]), ROOT / "tests/apps/site/course"
 EXERCISES = ROOT / "scenarios/exercises"
-SOLUTIONS = [*(path for path in ROOT.glob("tests/exercises/solutions/*.py")
+SOLUTIONS = [*(path for path in ROOT.glob("tests/teaching/exercises/solutions/*.py")
                if (EXERCISES / path.stem.replace("_", "-")).is_dir()),
-             *(ROOT / f"tests/course_project/solution/{name}.py"
+             *(ROOT / f"tests/teaching/course_project/solution/{name}.py"
                for name in ("controller", "raft", "router", "server")),
              COURSE / "one/echo/solution.py"]
 DESIGNS = [*ROOT.glob("scenarios/challenges/*.solutions.yaml"), COURSE / "two/rush.solutions.yaml"]

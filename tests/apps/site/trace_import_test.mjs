@@ -8,7 +8,7 @@ import { nativeJson } from "./homework.mjs";
 const browser = launch();
 after(async () => (await browser).close());
 
-const HOTROD = readFileSync(new URL("../../scenarios/traces/hotrod.jaeger.json.gz", import.meta.url));
+const HOTROD = readFileSync(new URL("../../../scenarios/traces/hotrod.jaeger.json.gz", import.meta.url));
 
 /** One request in Zipkin's format. */
 const zipkin = (id, serviceName, name) =>

@@ -1,11 +1,11 @@
-#include "core/call_log.h"
+#include "base/core/call_log.h"
 
 #include <random>
 
 #include <catch2/catch.hpp>
 
-#include "core/critical_path.h"
-#include "core/recoverable_checks.h"
+#include "base/core/critical_path.h"
+#include "base/core/recoverable_checks.h"
 #include "support/span_log.h"
 
 namespace orrery {

@@ -1,4 +1,4 @@
-#include "core/distribution.h"
+#include "base/core/distribution.h"
 
 #include <algorithm>
 #include <cmath>

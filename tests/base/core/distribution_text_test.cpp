@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 using namespace orrery;
 

@@ -1,10 +1,10 @@
-#include "core/flat_table.h"
+#include "base/core/flat_table.h"
 
 #include <map>
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 
 using namespace orrery;
 

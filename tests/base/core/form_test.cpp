@@ -1,4 +1,4 @@
-#include "core/form.h"
+#include "base/core/form.h"
 
 #include <catch2/catch.hpp>
 

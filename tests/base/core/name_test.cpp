@@ -1,10 +1,10 @@
-#include "core/name.h"
+#include "base/core/name.h"
 
 #include <string>
 
 #include <catch2/catch.hpp>
 
-#include "core/hash.h"
+#include "base/core/hash.h"
 
 using namespace orrery;
 

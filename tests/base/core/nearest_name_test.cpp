@@ -3,7 +3,7 @@
 #include <rapidcheck.h>
 #include <catch2/catch.hpp>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "support/property.h"
 
 using namespace orrery;

@@ -1,4 +1,4 @@
-#include "core/normal_quantile.h"
+#include "base/core/normal_quantile.h"
 
 #include <boost/math/distributions/normal.hpp>
 #include <catch2/catch.hpp>

@@ -1,4 +1,4 @@
-#include "core/packed_rows.h"
+#include "base/core/packed_rows.h"
 
 #include <limits>
 

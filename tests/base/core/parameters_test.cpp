@@ -1,4 +1,4 @@
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 #include <string>
 

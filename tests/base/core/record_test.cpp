@@ -1,4 +1,4 @@
-#include "core/record.h"
+#include "base/core/record.h"
 
 #include <set>
 #include <string_view>

@@ -1,10 +1,10 @@
-#include "core/ring.h"
+#include "base/core/ring.h"
 
 #include <deque>
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 
 using namespace orrery;
 

@@ -1,4 +1,4 @@
-#include "core/statistic.h"
+#include "base/core/statistic.h"
 
 #include <catch2/catch.hpp>
 

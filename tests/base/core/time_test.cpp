@@ -1,4 +1,4 @@
-#include "core/time.h"
+#include "base/core/time.h"
 
 #include <string>
 

@@ -1,4 +1,4 @@
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 #include <limits>
 #include <string>

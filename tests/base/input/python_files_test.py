@@ -10,7 +10,7 @@ from harness import ProgramTest
 
 import yaml
 
-LIBRARY = Path(__file__).resolve().parents[2] / "scenarios"
+LIBRARY = Path(__file__).resolve().parents[3] / "scenarios"
 WRITERS: dict[str, Callable[[Any], str]] = {
     "block": lambda data: yaml.dump(data, sort_keys=False),
     "flow": lambda data: yaml.dump(data, sort_keys=False, default_flow_style=True),

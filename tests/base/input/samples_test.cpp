@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "input/data_files.h"
+#include "base/input/data_files.h"
 #include "support/temporary_folder.h"
 
 using namespace orrery;

@@ -1,4 +1,4 @@
-#include "core/trace.h"
+#include "base/core/trace.h"
 
 #include <filesystem>
 #include <fstream>
@@ -7,7 +7,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "input/data_files.h"
+#include "base/input/data_files.h"
 
 using namespace orrery;
 using namespace orrery::literals;

@@ -5,7 +5,7 @@ from pathlib import Path
 import suite
 from harness import ProgramTest
 
-SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
+SCENARIOS = Path(__file__).resolve().parents[3] / "scenarios"
 
 
 class UnknownKind(ProgramTest):

@@ -1,4 +1,4 @@
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
 
 #include <catch2/catch.hpp>
 

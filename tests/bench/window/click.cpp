@@ -6,11 +6,11 @@
 #include <QPointer>
 #include <QProcess>
 
+#include "base/core/check.h"
 #include "bench/side_by_side.h"
 #include "bench/window/open_window.h"
-#include "core/check.h"
-#include "editing/admin_commands.h"
 #include "support/locations.h"
+#include "view/actions/admin_commands.h"
 
 namespace orrery::bench {
 
@@ -40,7 +40,7 @@ double crash_in(const ClickedRun& run) {
     gui::RunOrder order = before->order();
     order.set.clear();
     const std::string fault = "crash: " + file.info().nodes.back().name + ", for: 100ms";
-    for (const std::string& change : gui::overridesWith(file, {}, {fault}, at))
+    for (const std::string& change : view::overridesWith(file, {}, {fault}, at))
       order.set << QString::fromStdString(change);
     times.push_back(seconds_of([&] {
       emit before->breakWanted(order, "crash", at);

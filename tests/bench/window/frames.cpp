@@ -13,9 +13,9 @@
 
 #include <fmt/format.h>
 
+#include "base/core/check.h"
 #include "bench/run_file.h"
 #include "bench/window/open_window.h"
-#include "core/check.h"
 #include "models/space_time.h"
 #include "presenters/shared_axis.h"
 #include "scenario/loader.h"
@@ -117,7 +117,7 @@ class Items {
     painter.translate(where.topLeft());
     painter.setFont(gui::Look::instance().figures(12));
     painter.setPen(gui::Look::instance().ink());
-    const gui::TimelineAxis axis = view->axis();
+    const view::TimelineAxis axis = view->axis();
     constexpr double kRow = 22;
     const auto rows = static_cast<int>(where.height() / kRow);
     for (int row = 0; row < rows; ++row) {
@@ -151,7 +151,7 @@ class Items {
     const QRectF where = rectOf(*timeline);
     painter.setPen(gui::Look::instance().ink());
     const double width = where.width() / room_.session().end().seconds();
-    for (const gui::Mark& mark : marks_.all()) {
+    for (const view::Mark& mark : marks_.all()) {
       const double x = where.left() + mark.time.seconds() * width;
       painter.drawLine(QPointF(x, where.top() + 20), QPointF(x, where.bottom()));
     }
@@ -159,7 +159,7 @@ class Items {
 
   gui::RunRoom& room_;
   gui::MainWindow& root_;
-  gui::Marks marks_{room_.session().file()};
+  view::Marks marks_{room_.session().file()};
   gui::SpaceTime spaceTime_{room_.session().file()};
   std::vector<Text> texts_;
 };

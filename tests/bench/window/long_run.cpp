@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/core/random.h"
 #include "bench/window/open_window.h"
-#include "core/random.h"
 
 namespace orrery::bench {
 

@@ -6,7 +6,7 @@
 #include <QSettings>
 #include <QTimer>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "support/locations.h"
 #include "views/common/look.h"
 #include "views/common/text_equivalent.h"

@@ -9,10 +9,10 @@
 #include <yaml-cpp/yaml.h>
 #include <catch2/catch.hpp>
 
-#include "export/call_settings.h"
+#include "bridges/export/call_settings.h"
+#include "parts/calls/policies.h"
 #include "patterns/ambassador/ambassador.h"
 #include "patterns/strangler_fig/facade.h"
-#include "services/calls/policies.h"
 
 namespace orrery {
 namespace {

@@ -1,11 +1,11 @@
-#include "export/call_settings.h"
+#include "bridges/export/call_settings.h"
 
 #include <yaml-cpp/yaml.h>
 #include <catch2/catch.hpp>
 
+#include "parts/calls/policies.h"
 #include "patterns/ambassador/ambassador.h"
 #include "patterns/strangler_fig/facade.h"
-#include "services/calls/policies.h"
 #include "support/golden_text.h"
 
 using namespace orrery;
@@ -15,7 +15,7 @@ namespace {
 
 using Texts = std::initializer_list<std::pair<std::string_view, std::string_view>>;
 
-std::string golden_path(const std::string& name) { return ORRERY_SOURCE_DIR "/tests/export/golden/" + name + ".yaml"; }
+std::string golden_path(const std::string& name) { return ORRERY_SOURCE_DIR "/tests/bridges/export/golden/" + name + ".yaml"; }
 
 std::string settings(std::string (*write)(const ExportedCall&), Texts texts) {
   const ParameterValues policies(call_policies, texts);
@@ -300,7 +300,7 @@ TEST_CASE("a facade's route is written as nginx's split_clients and mirror") {
   ParameterValues facade(strangler::Facade::parameters, {{"shadow.sample", "10%"}});
   const ParameterValues policies(call_policies, {{"timeout", "500ms"}});
   for (const char* target : {"old-shop", "new-cart"}) facade.add_call({target, policies});
-  check_golden_text(ORRERY_SOURCE_DIR "/tests/export/golden/nginx.conf", nginx_settings({"strangler-fig/whole-shop",
+  check_golden_text(ORRERY_SOURCE_DIR "/tests/bridges/export/golden/nginx.conf", nginx_settings({"strangler-fig/whole-shop",
                                                                                          "facade",
                                                                                          "new-cart",
                                                                                          {"new-cart-1", "new-cart-2"},

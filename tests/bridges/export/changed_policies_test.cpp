@@ -1,4 +1,4 @@
-#include "export/changed_policies.h"
+#include "bridges/export/changed_policies.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

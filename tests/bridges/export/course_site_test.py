@@ -1,4 +1,4 @@
-"""`orrery export --to site` with a stand-in for the prebuilt site. tests/site tries the real one."""
+"""`orrery export --to site` with a stand-in for the prebuilt site. tests/apps/site tries the real one."""
 import base64
 import json
 import shutil
@@ -15,7 +15,7 @@ LIBRARY = "/share/orrery/scenarios/"
 class CourseSite(ProgramTest):
     def setUp(self) -> None:
         super().setUp()
-        shutil.copytree(Path(__file__).parents[1] / "site/course", self.folder / "mine")
+        shutil.copytree(Path(__file__).parents[2] / "apps/site/course", self.folder / "mine")
         for name in ("index.html", "orrery.html", "engine.bin", "licences.txt", "pyodide/a.bin", "course/old.html",
                      "manual/start/concepts.html"):
             self.write(f"prebuilt/{name}", ELEMENT + '{"title":"Old"}</script>')

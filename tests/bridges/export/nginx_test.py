@@ -14,7 +14,7 @@ from pathlib import Path
 
 from harness import ProgramTest
 
-UNPACKED = Path(__file__).resolve().parents[2] / "build/nginx/usr/sbin"
+UNPACKED = Path(__file__).resolve().parents[3] / "build/nginx/usr/sbin"
 NGINX = shutil.which("nginx", path=f"{UNPACKED}:{os.environ['PATH']}:/usr/sbin")
 SCENARIO = """orrery: 1
 title: One route

@@ -7,8 +7,8 @@ import suite
 from harness import RELEASED, VERDICTS, ProgramTest
 from otlp_spans import CLIENT, CONSUMER, INTERNAL, PRODUCER, SERVER, Span, read_spans
 
-PINNED = Path(__file__).resolve().parents[1] / "cli/golden/fingerprints"
-SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
+PINNED = Path(__file__).resolve().parents[2] / "apps/cli/golden/fingerprints"
+SCENARIOS = Path(__file__).resolve().parents[3] / "scenarios"
 HEAD = """orrery: 1
 title: Traces
 run_for: 19s

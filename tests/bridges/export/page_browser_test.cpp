@@ -5,18 +5,18 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "export/page/tables.h"
-#include "export/run_html.h"
-#include "findings/text.h"
-#include "presentation/claim/framing.h"
-#include "presentation/event_prose.h"
-#include "presentation/scene/scene.h"
-#include "presentation/text_metrics.h"
-#include "presentation/theme.h"
-#include "run_file/causes.h"
-#include "run_file/event_text.h"
+#include "run/findings/text.h"
+#include "run/run_file/causes.h"
+#include "run/run_file/event_text.h"
 #include "support/browser.h"
 #include "support/traced_run.h"
+#include "view/claim/framing.h"
+#include "view/event_prose.h"
+#include "view/page/run_html.h"
+#include "view/page/tables.h"
+#include "view/scene/scene.h"
+#include "view/text_metrics.h"
+#include "view/theme.h"
 
 namespace orrery {
 namespace {
@@ -67,14 +67,14 @@ class PageInBrowser {
 };
 
 void check_notes_and_nodes(const nlohmann::json& page, const run_file::RunFile& file) {
-  const gui::Marks marks(file);
+  const view::Marks marks(file);
   scene::Scene scene(file);
   run_file::EventTeller teller(file);
   run_file::FrameReader frames(file);
   nlohmann::json sentences = nlohmann::json::array();
   for (const run_file::Event& event : file.events(RecordId{1}, static_cast<std::size_t>(file.last())))
     sentences.push_back(
-        (event.record.kind == RecordKind::timer_fired ? gui::proseOf(file, teller, event) : teller.tell(event)).text);
+        (event.record.kind == RecordKind::timer_fired ? view::proseOf(file, teller, event) : teller.tell(event)).text);
   CHECK(page.at("sentences") == sentences);
   REQUIRE(page.at("notes").size() == static_cast<std::size_t>(file.note_count()));
   for (const nlohmann::json& note : page.at("notes")) {

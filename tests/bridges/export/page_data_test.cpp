@@ -2,12 +2,12 @@
 #include <algorithm>
 #include <set>
 
-#include "export/page/sampling.h"
-#include "export/page/tables.h"
-#include "reference/starters.h"
+#include "scenario/reference/starters.h"
 #include "support/command.h"
 #include "support/suite.h"
 #include "support/temporary_folder.h"
+#include "view/page/sampling.h"
+#include "view/page/tables.h"
 
 namespace orrery::page {
 namespace {

@@ -4,8 +4,8 @@ from pathlib import Path
 
 from harness import ProgramTest
 
-PINNED = Path(__file__).resolve().parents[1] / "cli/golden/fingerprints"
-SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
+PINNED = Path(__file__).resolve().parents[2] / "apps/cli/golden/fingerprints"
+SCENARIOS = Path(__file__).resolve().parents[3] / "scenarios"
 
 
 class PageSizeTest(ProgramTest):

@@ -1,5 +1,5 @@
 // Resilience4j's pauses beside Orrery's: both are drawn, many times over.
-#include "export/resilience4j_waits.h"
+#include "bridges/export/resilience4j_waits.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "services/calls/policies.h"
+#include "base/core/random.h"
+#include "parts/calls/policies.h"
 
 using namespace orrery;
 

@@ -1,4 +1,4 @@
-#include "export/run_formats.h"
+#include "bridges/export/run_formats.h"
 
 #include <algorithm>
 #include <cmath>
@@ -12,7 +12,7 @@
 #include "support/browser.h"
 #include "support/command.h"
 #include "support/traced_run.h"
-#include "export/run_html.h"
+#include "view/page/run_html.h"
 
 using namespace orrery;
 using orrery::test::open_run;

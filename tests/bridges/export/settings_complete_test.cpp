@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "core/form.h"
-#include "export/call_settings.h"
+#include "base/core/form.h"
+#include "bridges/export/call_settings.h"
+#include "parts/calls/policies.h"
 #include "patterns/ambassador/ambassador.h"
-#include "services/calls/policies.h"
 
 using namespace orrery;
 

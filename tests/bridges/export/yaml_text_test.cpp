@@ -1,4 +1,4 @@
-#include "export/yaml_text.h"
+#include "bridges/export/yaml_text.h"
 
 #include <catch2/catch.hpp>
 

@@ -23,8 +23,8 @@ import pandas as pd
 import suite
 from harness import ProgramTest
 
-ROOT = Path(__file__).resolve().parents[2]
-SOURCE = ROOT / "sim/python/src"
+ROOT = Path(__file__).resolve().parents[3]
+SOURCE = ROOT / "sim/bridges/python/src"
 sys.path.insert(0, str(SOURCE))
 
 import orrery_sim  # noqa: E402

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from module_test import QUEUE, ModuleTest, orrery_sim
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "export"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "bridges/export"))
 import chromium  # noqa: E402
 
 # The frame is isolated, so it reports the width of its timeline by a message.

@@ -1,5 +1,5 @@
 // The table of attributes, and its copy in the manual.
-#include "import/reading/attributes.h"
+#include "bridges/trace_import/reading/attributes.h"
 
 #include <set>
 
@@ -7,10 +7,10 @@
 #include <fmt/ranges.h>
 #include <catch2/catch.hpp>
 
+#include "base/text/words.h"
 #include "support/golden_text.h"
-#include "text/words.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 TEST_CASE("each key gives one attribute, and the preferred key wins in any order") {
   std::set<std::string_view> keys;
@@ -40,4 +40,4 @@ TEST_CASE("the manual lists the attributes that the import reads") {
   test::check_golden_text(path, page.replace(start, page.find("\n\n", start) + 1 - start, table));
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,11 +1,11 @@
 // The verdicts of the fit, and which recorded calls count.
-#include "import/fit/fit.h"
+#include "bridges/trace_import/fit/fit.h"
 
 #include <catch2/catch.hpp>
 
-#include "import/fit/report.h"
+#include "bridges/trace_import/fit/report.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 TEST_CASE("an operation fits within 20%, and is judged only with enough traces") {
   const auto cell = [](std::int64_t traces, const CallFigures& simulated) {
@@ -53,4 +53,4 @@ TEST_CASE("recorded figures leave out incidents and later periods, unless an ope
   CHECK(operations[1].recorded.p50 == 75);  // between the two, as in the draft
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,15 +1,15 @@
-#include "import/limits/limits.h"
+#include "bridges/trace_import/limits/limits.h"
 
 #include <algorithm>
 #include <functional>
 #include <random>
 
 #include <catch2/catch.hpp>
-#include "import/limits/backoff.h"
-#include "import/limits/bursts.h"
-#include "import/limits/statistics.h"
+#include "bridges/trace_import/limits/backoff.h"
+#include "bridges/trace_import/limits/bursts.h"
+#include "bridges/trace_import/limits/statistics.h"
 
-namespace orrery::tracing::limits_test {
+namespace orrery::trace_import::limits_test {
 namespace {
 
 constexpr TextId kFront = 1, kBack = 2, kStore = 3;
@@ -325,4 +325,4 @@ TEST_CASE("limits: equal values share their rank") {
   CHECK(rank_correlation({1, 1, 1}, {1, 2, 3}) == 0);
 }
 
-}  // namespace orrery::tracing::limits_test
+}  // namespace orrery::trace_import::limits_test

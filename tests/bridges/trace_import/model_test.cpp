@@ -6,16 +6,16 @@
 #include <cmath>
 #include <functional>
 
-#include "core/random.h"
-#include "core/value_text.h"
-#include "import/model/draft.h"
-#include "import/model/load.h"
-#include "import/model/times.h"
-#include "import/model/values.h"
+#include "base/core/random.h"
+#include "base/core/value_text.h"
+#include "bridges/trace_import/model/draft.h"
+#include "bridges/trace_import/model/load.h"
+#include "bridges/trace_import/model/times.h"
+#include "bridges/trace_import/model/values.h"
 #include "scenario/loader.h"
 #include "support/suite.h"
 
-namespace orrery::tracing::model_test {
+namespace orrery::trace_import::model_test {
 namespace {
 
 using Calls = std::vector<RecordedCall>;
@@ -370,4 +370,4 @@ TEST_CASE("random trees with awkward names give drafts that load (sampled)") {
   }
 }
 
-}  // namespace orrery::tracing::model_test
+}  // namespace orrery::trace_import::model_test

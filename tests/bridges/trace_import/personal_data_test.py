@@ -184,7 +184,7 @@ class Names(ProgramTest):
 def marked_traces() -> list[list[Span]]:
     """Each name and each attribute of the manual's table has a marker of its own, which begins with "qzx"."""
     markers = ("qzx" + word for word in INVENTED)
-    manual = (Path(__file__).parents[2] / "docs/model/traces.md").read_text()
+    manual = (Path(__file__).parents[3] / "docs/model/traces.md").read_text()
     rows = manual.split("### Attributes")[1].split("###")[0].splitlines()
     keys = [key for row in rows if row.startswith("| `") for key in re.findall("`([^`]+)`", row.split("|")[1])]
     traces = [Place(kind, "/inbox/{}" if kind in ("path", "route", "url") else "{}").spans(next(markers))

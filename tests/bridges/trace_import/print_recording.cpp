@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "import/cleaning/clean.h"
-#include "import/reading/read_traces.h"
+#include "bridges/trace_import/cleaning/clean.h"
+#include "bridges/trace_import/reading/read_traces.h"
 
 namespace {
 
-using namespace orrery::tracing;
+using namespace orrery::trace_import;
 
 void print_call(const Recording& recording, const RecordedCall& call, int depth) {
   constexpr const char* kKinds[] = {"service", "database", "topic"};

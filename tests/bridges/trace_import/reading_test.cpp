@@ -1,10 +1,10 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "import/reading/names.h"
-#include "import/reading/read_traces.h"
+#include "bridges/trace_import/reading/names.h"
+#include "bridges/trace_import/reading/read_traces.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -105,4 +105,4 @@ TEST_CASE("reading traces reports its progress, can be cancelled, and refuses to
   CHECK(error().empty());
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,5 +1,5 @@
 // The check of a draft's structure catches bugs that are planted in cleaning and in drafting.
-#include "import/fit/structure.h"
+#include "bridges/trace_import/fit/structure.h"
 
 #include <functional>
 
@@ -7,12 +7,12 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
-#include "import/cleaning/clean.h"
-#include "import/fit/report.h"
-#include "import/fit/simulation.h"
-#include "import/reading/read_traces.h"
+#include "bridges/trace_import/cleaning/clean.h"
+#include "bridges/trace_import/fit/report.h"
+#include "bridges/trace_import/fit/simulation.h"
+#include "bridges/trace_import/reading/read_traces.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -96,4 +96,4 @@ TEST_CASE("the check catches a draft with the wrong load") {
   CHECK(call_verdicts(report) == std::vector<std::string>{"(entry) → web: list ✗ +20%", "web → cart: list ✗ +20%"});
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -7,7 +7,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/make_fault.h"
+#include "engine/faults/make_fault.h"
 
 using namespace orrery;
 using orrery::test::FakeWorld;

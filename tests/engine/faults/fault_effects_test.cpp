@@ -1,5 +1,5 @@
 // What overlapping faults leave behind.
-#include "faults/fault_effects.h"
+#include "engine/faults/fault_effects.h"
 
 #include <algorithm>
 #include <string>
@@ -8,7 +8,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/make_fault.h"
+#include "engine/faults/make_fault.h"
 
 using namespace orrery;
 using namespace orrery::literals;

@@ -1,11 +1,11 @@
-#include "faults/fault_schedule.h"
+#include "engine/faults/fault_schedule.h"
 
 #include <string>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "faults/make_fault.h"
+#include "engine/faults/make_fault.h"
 
 using namespace orrery;
 using namespace orrery::literals;

@@ -1,4 +1,4 @@
-#include "faults/fault_times.h"
+#include "engine/faults/fault_times.h"
 
 #include <set>
 #include <string>
@@ -6,7 +6,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/make_fault.h"
+#include "engine/faults/make_fault.h"
 
 using namespace orrery;
 using namespace orrery::literals;

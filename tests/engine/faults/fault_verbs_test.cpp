@@ -6,7 +6,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/make_fault.h"
+#include "engine/faults/make_fault.h"
 #include "patterns/registry.h"
 
 using namespace orrery;

@@ -1,6 +1,6 @@
 #include <catch2/catch.hpp>
 
-#include "faults/make_fault.h"
+#include "engine/faults/make_fault.h"
 
 namespace orrery::test {
 namespace {

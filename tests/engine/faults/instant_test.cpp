@@ -1,4 +1,4 @@
-#include "faults/instant.h"
+#include "engine/faults/instant.h"
 
 #include <string>
 

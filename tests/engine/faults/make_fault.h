@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "faults/fault.h"
-#include "faults/fault_schedule.h"
+#include "engine/faults/fault.h"
+#include "engine/faults/fault_schedule.h"
 #include "patterns/registry.h"
 #include "support/fake_world.h"
 

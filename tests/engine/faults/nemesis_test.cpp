@@ -1,5 +1,5 @@
 // What a nemesis draws, and that nothing of it is left when its window is over.
-#include "faults/nemesis.h"
+#include "engine/faults/nemesis.h"
 
 #include <algorithm>
 #include <bit>
@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "faults/make_fault.h"
+#include "engine/faults/make_fault.h"
 
 using namespace orrery;
 using namespace orrery::literals;

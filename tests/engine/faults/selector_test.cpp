@@ -1,4 +1,4 @@
-#include "faults/selector.h"
+#include "engine/faults/selector.h"
 
 #include <set>
 #include <string>

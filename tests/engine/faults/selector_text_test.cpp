@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/selector.h"
+#include "engine/faults/selector.h"
 
 using namespace orrery;
 

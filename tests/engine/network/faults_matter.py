@@ -82,7 +82,7 @@ class FaultsMatter(ProgramTest):
         return json.loads(self.orrery("schema").stdout)["$defs"]
 
     def test_each_general_fault_and_link_condition_is_tried(self):
-        reference = (Path(__file__).resolve().parents[2] / "docs/reference/faults.md").read_text()
+        reference = (Path(__file__).resolve().parents[3] / "docs/reference/faults.md").read_text()
         general = re.findall(r"^### (.+)", reference.split("\n## ")[1], re.M)
         self.assertEqual(set(general) - NOT_FAULTS, {name.split()[0] for name in FAULTS} | {"rolling-update"})
         self.assertEqual(set(self.definitions()["condition"]["properties"]), {*CONDITIONS, "link", "reorder_by"})

@@ -48,12 +48,12 @@ TEST_CASE("a route is rolled back from its service's card, and a fault is ended 
 
   laptop.window.room()->playback().pause();
   laptop.session().seek(Instant::at(15_s));
-  REQUIRE(Marks(laptop.session().file()).inForce(laptop.session().event()).size() == 1);
+  REQUIRE(view::Marks(laptop.session().file()).inForce(laptop.session().event()).size() == 1);
   test::pressKey("a");
   REQUIRE(test::waitUntil([] { return QApplication::activePopupWidget() != nullptr; }));
   laptop.awaitRun([] { test::pressKey("Return"); });
   laptop.session().seek(Instant::at(16_s));
-  CHECK(Marks(laptop.session().file()).inForce(laptop.session().event()).empty());
+  CHECK(view::Marks(laptop.session().file()).inForce(laptop.session().event()).empty());
 }
 
 TEST_CASE("Page Down leads through both variants to their comparison, and an error leaves most of the stage") {
@@ -68,7 +68,7 @@ TEST_CASE("Page Down leads through both variants to their comparison, and an err
   CHECK(2 * laptop.window.room()->stage().height() > stage.height());
 
   const std::string first = laptop.session().file().head().variant;
-  const auto toLastMark = [&] { laptop.session().seekEvent(Marks(laptop.session().file()).all().back().event); };
+  const auto toLastMark = [&] { laptop.session().seekEvent(view::Marks(laptop.session().file()).all().back().event); };
   for (const bool isLast : {false, true}) {
     toLastMark();
     for (int i = 0; i < 2 && laptop.session().time() < laptop.session().reached(); ++i) test::pressKey("Next");

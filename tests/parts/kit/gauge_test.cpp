@@ -1,4 +1,4 @@
-#include "kit/gauge.h"
+#include "parts/kit/gauge.h"
 
 #include <catch2/catch.hpp>
 

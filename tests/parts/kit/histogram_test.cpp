@@ -1,4 +1,4 @@
-#include "kit/histogram.h"
+#include "parts/kit/histogram.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,7 +6,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 
 using namespace orrery;
 

@@ -1,9 +1,9 @@
-#include "kit/linearizability.h"
+#include "parts/kit/linearizability.h"
 
 #include <catch2/catch.hpp>
 
-#include "kit/client_records.h"
-#include "kit/record_stream.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/record_stream.h"
 
 namespace orrery::test {
 

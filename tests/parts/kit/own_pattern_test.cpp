@@ -5,14 +5,14 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
-#include "cli/cli_fixture.h"
+#include "apps/cli/cli_fixture.h"
 
 namespace orrery::test {
 
 namespace {
 
 Outcome with_lanterns(const std::vector<std::string>& arguments) {
-  return run_command(built_file("tests/kit/orrery_lantern"), arguments);
+  return run_command(built_file("tests/parts/kit/orrery_lantern"), arguments);
 }
 
 constexpr const char* kScenario = R"(orrery: 1

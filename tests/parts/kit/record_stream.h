@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "kit/checker.h"
+#include "parts/kit/checker.h"
 
 namespace orrery::test {
 

@@ -1,5 +1,5 @@
 // The search for an order, held against one that tries them all.
-#include "kit/register_search.h"
+#include "parts/kit/register_search.h"
 
 #include <catch2/catch.hpp>
 
@@ -7,10 +7,10 @@
 #include <limits>
 #include <sstream>
 
-#include "core/random.h"
-#include "kit/brute_force.h"
-#include "kit/linearizability.h"
-#include "kit/record_stream.h"
+#include "base/core/random.h"
+#include "parts/kit/brute_force.h"
+#include "parts/kit/linearizability.h"
+#include "parts/kit/record_stream.h"
 #include "support/suite.h"
 
 namespace orrery::test {

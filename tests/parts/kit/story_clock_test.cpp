@@ -1,4 +1,4 @@
-#include "kit/story_clock.h"
+#include "parts/kit/story_clock.h"
 
 #include <algorithm>
 #include <cmath>

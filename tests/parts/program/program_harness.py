@@ -3,7 +3,7 @@ import sys
 import textwrap
 from pathlib import Path
 
-TESTS = Path(__file__).resolve().parents[1]
+TESTS = Path(__file__).resolve().parents[2]
 EXAMPLES = TESTS.parent / "scenarios/exercises/examples"
 sys.path.append(str(TESTS / "compatibility"))
 from harness import ProgramTest  # noqa: E402

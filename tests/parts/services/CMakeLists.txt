@@ -3,7 +3,7 @@ orrery_tests(services
   SOURCES ${sources}
   LINKS orrery_services orrery_run nlohmann_json::nlohmann_json rapidcheck)
 
-# As in tests/core: without FMA and AVX2 the draws are the same.
+# As in tests/base/core: without FMA and AVX2 the draws are the same.
 add_test(NAME "services: the same bits without fused multiply-add" COMMAND services_tests "*have the same bits*")
 set_tests_properties("services: the same bits without fused multiply-add" PROPERTIES
   ENVIRONMENT "GLIBC_TUNABLES=glibc.cpu.hwcaps=-FMA,-FMA4,-AVX2,-AVX2_Usable,-FMA_Usable,-FMA4_Usable")

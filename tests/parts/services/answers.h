@@ -1,7 +1,7 @@
 // How a service answers, in a word.
 #pragma once
 
-#include "services/protocol/service_call.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery::test {
 

@@ -1,11 +1,11 @@
-#include "services/clients/arrivals.h"
+#include "parts/clients/arrivals.h"
 
 #include <cmath>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "services/form.h"
+#include "parts/services/form.h"
 
 using namespace orrery;
 using namespace orrery::literals;

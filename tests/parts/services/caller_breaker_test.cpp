@@ -1,5 +1,5 @@
 // Breakers at a caller: whom they keep calls from, what they hear, and what the node shows of them.
-#include "services/caller_fixture.h"
+#include "parts/services/caller_fixture.h"
 
 using namespace orrery;
 using namespace orrery::calls;

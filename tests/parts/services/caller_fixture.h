@@ -10,10 +10,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/answers.h"
-#include "services/calls/call_events.h"
-#include "services/calls/caller.h"
-#include "services/calls/policies.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/caller.h"
+#include "parts/calls/policies.h"
+#include "parts/services/answers.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

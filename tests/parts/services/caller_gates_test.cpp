@@ -1,5 +1,5 @@
 // What lets attempts through: rate limit, bulkhead, throttle, retry budget, and the order of them.
-#include "services/caller_fixture.h"
+#include "parts/services/caller_fixture.h"
 
 using namespace orrery;
 using namespace orrery::calls;

@@ -2,8 +2,8 @@
 #include <map>
 #include <string>
 
-#include "services/caller_fixture.h"
-#include "services/calls/policies/host_values.h"
+#include "parts/calls/policies/host_values.h"
+#include "parts/services/caller_fixture.h"
 
 using namespace orrery;
 using namespace orrery::calls;

@@ -1,5 +1,5 @@
 // The rules of CallerSet: routing to its callers, and configuration updates.
-#include "services/calls/caller_set.h"
+#include "parts/calls/caller_set.h"
 
 #include <algorithm>
 #include <string>
@@ -7,13 +7,13 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/fault_effects.h"
-#include "services/calls/breaker/breaker_events.h"
-#include "services/calls/call_events.h"
-#include "services/calls/call_stack.h"
-#include "services/calls/policies.h"
-#include "services/component_fixture.h"
-#include "services/protocol/health_probe.h"
+#include "engine/faults/fault_effects.h"
+#include "parts/calls/breaker/breaker_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/call_stack.h"
+#include "parts/calls/policies.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/services/component_fixture.h"
 
 namespace orrery::test::caller_set_rules {
 

@@ -1,5 +1,5 @@
 // The life of a call: attempts, pauses, deadlines, fallbacks.
-#include "services/caller_fixture.h"
+#include "parts/services/caller_fixture.h"
 
 using namespace orrery;
 using namespace orrery::calls;

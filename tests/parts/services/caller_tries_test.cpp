@@ -2,7 +2,7 @@
 #include <map>
 #include <set>
 
-#include "services/caller_fixture.h"
+#include "parts/services/caller_fixture.h"
 
 using namespace orrery;
 using namespace orrery::calls;

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "services/clients/client.h"
-#include "services/clients/client_events.h"
+#include "parts/clients/client.h"
+#include "parts/clients/client_events.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

@@ -7,7 +7,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/client_fixture.h"
+#include "parts/services/client_fixture.h"
 #include "support/fake_network.h"
 
 using namespace orrery;

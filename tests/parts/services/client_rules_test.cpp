@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/client_fixture.h"
+#include "parts/services/client_fixture.h"
 
 using namespace orrery;
 using namespace orrery::client;

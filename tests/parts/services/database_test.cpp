@@ -1,11 +1,11 @@
 // The rules of a replicated database, on fake contexts.
-#include "services/database/database.h"
+#include "parts/database/database.h"
 
 #include <set>
 
 #include <catch2/catch.hpp>
 
-#include "services/data/key_value.h"
+#include "parts/data/key_value.h"
 #include "support/fake_network.h"
 #include "support/store_call.h"
 

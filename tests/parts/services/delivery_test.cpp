@@ -3,8 +3,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "services/data/delivery.h"
+#include "base/core/random.h"
+#include "parts/data/delivery.h"
 #include "support/instant.h"
 
 namespace orrery::test {

@@ -1,8 +1,8 @@
 #include <catch2/catch.hpp>
 
-#include "services/data/data.h"
-#include "services/data/effects.h"
-#include "services/data/machines.h"
+#include "parts/data/data.h"
+#include "parts/data/effects.h"
+#include "parts/data/machines.h"
 
 namespace orrery::test {
 

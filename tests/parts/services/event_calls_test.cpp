@@ -1,5 +1,5 @@
 // The rules of EventCalls: the calls for an event, their origins and idempotency keys, and their outcome.
-#include "services/events/event_calls.h"
+#include "parts/events/event_calls.h"
 
 #include <memory>
 #include <optional>
@@ -10,12 +10,12 @@
 
 #include <catch2/catch.hpp>
 
-#include "kit/system_graph.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/kit/system_graph.h"
+#include "parts/protocol/fencing_token.h"
+#include "parts/services/component_fixture.h"
 #include "scenario/loader.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/component_fixture.h"
-#include "services/protocol/fencing_token.h"
 
 namespace orrery::test::event_calls_rules {
 

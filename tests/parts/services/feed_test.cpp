@@ -1,8 +1,8 @@
 // Feeds with holes, and the outbox that relays take from.
 #include <catch2/catch.hpp>
 
-#include "services/data/feed.h"
-#include "services/data/outbox.h"
+#include "parts/data/feed.h"
+#include "parts/data/outbox.h"
 #include "support/fake_context.h"
 #include "support/instant.h"
 

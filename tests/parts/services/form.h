@@ -3,8 +3,8 @@
 
 #include <string_view>
 
-#include "core/check.h"
-#include "core/form.h"
+#include "base/core/check.h"
+#include "base/core/form.h"
 
 namespace orrery::test {
 

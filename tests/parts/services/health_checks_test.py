@@ -9,7 +9,7 @@ import suite
 from harness import ProgramTest
 
 Map = dict[str, Any]
-TESTS = Path(__file__).resolve().parents[1]
+TESTS = Path(__file__).resolve().parents[2]
 # The servers of network/kinds.yaml, by variant.
 SERVERS = {"services": "ambassador shared-cache service", "raft": "raft", "coordination": "etcd zookeeper",
            "stores": "database quorum-store", "cqrs": "query-router read-model topic", "events": "command-handler",
@@ -100,7 +100,7 @@ class HealthChecksTest(ProgramTest):
         for variant, servers in suite.sample(list(SERVERS.items()), 3):
             for server in servers.split():
                 with self.subTest(server=server):
-                    found = self.changes(TESTS / "network/kinds.yaml", "--variant", variant,
+                    found = self.changes(TESTS / "engine/network/kinds.yaml", "--variant", variant,
                                          "--set", "system.lb=" + json.dumps(haproxy(server, {"inter": 400, "fall": 1})),
                                          "--set", f"faults.hang={{ at: 3s, pause: {server}-1 }}")
                     self.assertEqual([time > 3000 for time in found], [True])
@@ -112,7 +112,7 @@ class HealthChecksTest(ProgramTest):
             for is_queued in (False, True):
                 proxy = haproxy(server, {"inter": 200, "health_check": {"queued": is_queued}})
                 with self.subTest(server=server, is_queued=is_queued):
-                    found = self.changes(TESTS / "network/kinds.yaml", "--variant", variant,
+                    found = self.changes(TESTS / "engine/network/kinds.yaml", "--variant", variant,
                                          "--set", "system.lb=" + json.dumps(proxy),
                                          "--set", f"system.{server}.workers=1",
                                          "--set", f"system.{server}.service_time=2s")

@@ -2,8 +2,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/data/key_value.h"
-#include "services/protocol/fence.h"
+#include "parts/data/key_value.h"
+#include "parts/protocol/fence.h"
 
 namespace orrery::test {
 

@@ -1,4 +1,4 @@
-#include "services/clients/keys.h"
+#include "parts/clients/keys.h"
 
 #include <cmath>
 #include <set>
@@ -7,8 +7,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/chi_square.h"
-#include "services/form.h"
+#include "parts/services/chi_square.h"
+#include "parts/services/form.h"
 
 using namespace orrery;
 using orrery::test::chi_square_excess;

@@ -1,10 +1,10 @@
-#include "services/data/migrator.h"
+#include "parts/data/migrator.h"
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "services/data/accounts.h"
-#include "services/data/data.h"
+#include "base/core/random.h"
+#include "parts/data/accounts.h"
+#include "parts/data/data.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

@@ -1,4 +1,4 @@
-#include "services/clients/pacer.h"
+#include "parts/clients/pacer.h"
 
 #include <cmath>
 #include <filesystem>
@@ -9,8 +9,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "input/data_files.h"
-#include "services/form.h"
+#include "base/input/data_files.h"
+#include "parts/services/form.h"
 #include "support/fake_context.h"
 
 using namespace orrery;

@@ -1,11 +1,11 @@
-#include "services/calls/policies.h"
+#include "parts/calls/policies.h"
 
 #include <string>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "services/calls/call_stack.h"
+#include "parts/calls/call_stack.h"
 
 using namespace orrery;
 using namespace orrery::literals;

@@ -1,5 +1,5 @@
 // Stores without a leader, in whole Worlds: quorums that overlap, and a coordinator that does not wait for them.
-#include "patterns/sharding/leaderless/quorum_store.h"
+#include "parts/sharding/leaderless/quorum_store.h"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "services/clients/request_client.h"
+#include "parts/clients/request_client.h"
 
 #include <filesystem>
 #include <fstream>
@@ -7,10 +7,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "input/data_files.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/clients/client_events.h"
+#include "base/input/data_files.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/clients/client_events.h"
 #include "support/fake_context.h"
 
 using namespace orrery;

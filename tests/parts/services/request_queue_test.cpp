@@ -1,10 +1,10 @@
-#include "services/server/request_queue.h"
+#include "parts/server/request_queue.h"
 
 #include <cmath>
 
 #include <catch2/catch.hpp>
 
-#include "services/server/service.h"
+#include "parts/server/service.h"
 
 using namespace orrery;
 using namespace orrery::literals;

@@ -1,4 +1,4 @@
-#include "services/calls/retry.h"
+#include "parts/calls/retry.h"
 
 #include <algorithm>
 #include <vector>

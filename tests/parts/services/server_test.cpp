@@ -1,15 +1,15 @@
 // The rules of the Server role: admission, probes, draining and responses.
-#include "services/server/server.h"
+#include "parts/server/server.h"
 
 #include <optional>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "services/component_fixture.h"
-#include "services/protocol/handshake.h"
-#include "services/protocol/health_probe.h"
-#include "services/protocol/service_events.h"
+#include "parts/protocol/handshake.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/protocol/service_events.h"
+#include "parts/services/component_fixture.h"
 
 namespace orrery::test::server_rules {
 

@@ -3,10 +3,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/answers.h"
-#include "services/calls/call_events.h"
-#include "services/protocol/health_probe.h"
-#include "services/service_fixture.h"
+#include "parts/calls/call_events.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/services/answers.h"
+#include "parts/services/service_fixture.h"
 
 using namespace orrery;
 using namespace orrery::literals;

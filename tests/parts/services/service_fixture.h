@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "services/calls/policies.h"
-#include "services/protocol/service_events.h"
-#include "services/server/service.h"
+#include "parts/calls/policies.h"
+#include "parts/protocol/service_events.h"
+#include "parts/server/service.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

@@ -1,8 +1,8 @@
 // What a service does with requests that it cannot take up at once, or not at all.
 #include <catch2/catch.hpp>
 
-#include "services/answers.h"
-#include "services/service_fixture.h"
+#include "parts/services/answers.h"
+#include "parts/services/service_fixture.h"
 
 using namespace orrery;
 using namespace orrery::literals;

@@ -1,4 +1,4 @@
-#include "services/data/shard_map.h"
+#include "parts/data/shard_map.h"
 
 #include <vector>
 

@@ -3,8 +3,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "patterns/leader_election/raft.h"
-#include "services/server/service.h"
+#include "parts/raft/raft.h"
+#include "parts/server/service.h"
 #include "support/measured_run.h"
 #include "support/mutant_run.h"
 

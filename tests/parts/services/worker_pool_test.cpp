@@ -1,5 +1,5 @@
 // The rules of WorkerPool, and a comparison with a naive model on random arrivals.
-#include "services/server/worker_pool.h"
+#include "parts/server/worker_pool.h"
 
 #include <algorithm>
 #include <map>
@@ -10,8 +10,8 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "services/component_fixture.h"
-#include "services/server/service.h"
+#include "parts/server/service.h"
+#include "parts/services/component_fixture.h"
 
 namespace orrery::test::worker_pool_rules {
 

@@ -1,10 +1,10 @@
-#include "services/clients/workload.h"
+#include "parts/clients/workload.h"
 
 #include <set>
 
 #include <catch2/catch.hpp>
 
-#include "services/chi_square.h"
+#include "parts/services/chi_square.h"
 #include "support/fake_context.h"
 
 using namespace orrery;

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/policies.h"
 #include "patterns/ambassador/ambassador.h"
-#include "patterns/ambassador/ambassador_events.h"
-#include "services/calls/policies.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

@@ -1,9 +1,9 @@
 // Ambassadors with one rule broken each, for the checkers to catch.
 #pragma once
 
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/call_events.h"
 #include "patterns/ambassador/ambassador.h"
-#include "patterns/ambassador/ambassador_events.h"
-#include "services/calls/call_events.h"
 
 namespace orrery::test {
 

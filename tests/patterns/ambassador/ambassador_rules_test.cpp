@@ -1,8 +1,8 @@
 // The ambassador's own rules: what it does with a request before and after the call.
 #include <catch2/catch.hpp>
 
+#include "parts/calls/call_events.h"
 #include "patterns/ambassador/ambassador_fixture.h"
-#include "services/calls/call_events.h"
 
 namespace orrery::test {
 

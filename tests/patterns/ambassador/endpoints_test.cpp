@@ -3,8 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "parts/calls/call_events.h"
 #include "patterns/ambassador/ambassador_fixture.h"
-#include "services/calls/call_events.h"
 
 namespace orrery::test {
 

@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "kit/record_stream.h"
+#include "parts/kit/record_stream.h"
 
 namespace orrery::test {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "parts/calls/breaker/breaker.h"
 #include "patterns/circuit_breaker/breaker_invariants.h"
-#include "services/calls/breaker/breaker.h"
 
 namespace orrery::test {
 

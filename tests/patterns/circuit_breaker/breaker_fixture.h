@@ -5,7 +5,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/calls/breaker/breaker.h"
+#include "parts/calls/breaker/breaker.h"
 #include "support/instant.h"
 
 namespace orrery::test {

@@ -1,11 +1,11 @@
 // What the checkers of breakers make of attempts and endpoints, by Records made by hand.
 #include <catch2/catch.hpp>
 
-#include "kit/record_stream.h"
-#include "patterns/ambassador/ambassador_events.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/breaker/breaker_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/kit/record_stream.h"
 #include "patterns/circuit_breaker/breaker_checkers.h"
-#include "services/calls/breaker/breaker_events.h"
-#include "services/calls/call_events.h"
 
 namespace orrery::test {
 

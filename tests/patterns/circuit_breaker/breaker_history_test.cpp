@@ -1,5 +1,5 @@
 // The periods of breakers, against the field `breaker` that each node exposes.
-#include "services/calls/breaker/breaker_history.h"
+#include "parts/calls/breaker/breaker_history.h"
 
 #include <algorithm>
 #include <map>
@@ -9,7 +9,8 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
+#include "parts/calls/call_events.h"
 #include "patterns/registry.h"
 #include "run/child_process.h"
 #include "run/hand_made_run.h"
@@ -17,7 +18,6 @@
 #include "run/metrics.h"
 #include "run/run.h"
 #include "scenario/loader.h"
-#include "services/calls/call_events.h"
 #include "support/locations.h"
 #include "support/suite.h"
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "core/random.h"
-#include "services/calls/breaker/breaker.h"
+#include "base/core/random.h"
+#include "parts/calls/breaker/breaker.h"
 
 namespace orrery::test {
 

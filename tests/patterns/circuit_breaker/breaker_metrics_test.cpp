@@ -1,10 +1,10 @@
 // Trips and false trips: which faults a breaker had reason to open for.
 #include <catch2/catch.hpp>
 
+#include "parts/calls/call_events.h"
 #include "patterns/registry.h"
 #include "run/hand_made_run.h"
 #include "run/metrics.h"
-#include "services/calls/call_events.h"
 
 using namespace orrery;
 using namespace orrery::literals;

@@ -1,7 +1,7 @@
 // What follows from resilience4j's defaults by count and by closed form.
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "patterns/circuit_breaker/breaker_fixture.h"
 
 using namespace orrery;

@@ -1,4 +1,4 @@
-#include "services/calls/breaker/breaker_settings.h"
+#include "parts/calls/breaker/breaker_settings.h"
 
 #include <initializer_list>
 #include <utility>

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "services/calls/breaker/breaker.h"
+#include "parts/calls/breaker/breaker.h"
 
 namespace orrery::test {
 namespace {

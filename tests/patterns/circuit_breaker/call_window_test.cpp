@@ -1,11 +1,11 @@
-#include "services/calls/breaker/call_window.h"
+#include "parts/calls/breaker/call_window.h"
 
 #include <algorithm>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "support/property.h"
 
 using namespace orrery;

@@ -1,4 +1,4 @@
-// Read models with one rule broken each, shared with tests/planted.
+// Read models with one rule broken each, shared with tests/study/planted.
 #pragma once
 
 #include "patterns/cqrs/read_model.h"

@@ -1,8 +1,8 @@
 // Read models and their checkers, in whole Worlds: the right one passes, and each planted bug is caught.
 #include "patterns/cqrs/read_model.h"
 
-#include "patterns/cqrs/relay.h"
 #include "patterns/cqrs/read_model_mutants.h"
+#include "patterns/cqrs/relay.h"
 #include "support/measured_run.h"
 #include "support/mutant_run.h"
 

@@ -1,11 +1,11 @@
 // The rules of read models and relays, one node at a time on a fake context.
 #include <catch2/catch.hpp>
 
-#include "patterns/cqrs/cqrs_events.h"
+#include "parts/data/feed.h"
+#include "parts/data/key_value.h"
+#include "parts/events/cqrs_events.h"
 #include "patterns/registry.h"
 #include "scenario/loader.h"
-#include "services/data/feed.h"
-#include "services/data/key_value.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

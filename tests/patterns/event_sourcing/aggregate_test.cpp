@@ -1,9 +1,9 @@
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "patterns/event_sourcing/aggregate.h"
-#include "services/data/accounts.h"
-#include "services/data/orders.h"
+#include "base/core/random.h"
+#include "parts/data/accounts.h"
+#include "parts/data/orders.h"
+#include "parts/events/aggregate.h"
 
 namespace orrery::test {
 

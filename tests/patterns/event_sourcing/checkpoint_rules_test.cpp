@@ -1,8 +1,8 @@
 // KurrentDB's checkpoint rule, and waiting for event handlers, on a fake Context.
 #include <catch2/catch.hpp>
 
+#include "parts/data/accounts.h"
 #include "patterns/event_sourcing/event_store.h"
-#include "services/data/accounts.h"
 #include "support/fake_context.h"
 #include "support/instant.h"
 

@@ -1,11 +1,11 @@
 #include <catch2/catch.hpp>
 
+#include "parts/calls/call_events.h"
+#include "parts/data/accounts.h"
+#include "parts/events/event_sourcing_events.h"
 #include "patterns/event_sourcing/command_handler.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/event_store.h"
 #include "patterns/event_sourcing/store_orders.h"
-#include "services/calls/call_events.h"
-#include "services/data/accounts.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

@@ -3,15 +3,15 @@
 
 #include <catch2/catch.hpp>
 
+#include "parts/data/accounts.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/store_events.h"
 #include "patterns/event_sourcing/commands_once.h"
 #include "patterns/event_sourcing/conserved_money.h"
 #include "patterns/event_sourcing/effects_once.h"
 #include "patterns/event_sourcing/event_log.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/store_checkers.h"
-#include "services/data/accounts.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

@@ -1,4 +1,4 @@
-// Event stores and command handlers with one rule broken each, shared with tests/planted.
+// Event stores and command handlers with one rule broken each, shared with tests/study/planted.
 #pragma once
 
 #include <memory>

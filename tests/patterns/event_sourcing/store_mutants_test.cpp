@@ -1,10 +1,10 @@
 // Stores, command handlers and event handlers in whole runs, each with a planted bug that one of their checkers is for.
 #include <algorithm>
 
+#include "parts/data/accounts.h"
 #include "patterns/event_sourcing/command_handler.h"
 #include "patterns/event_sourcing/event_handler.h"
 #include "patterns/event_sourcing/event_store.h"
-#include "services/data/accounts.h"
 #include "patterns/event_sourcing/store_mutants.h"
 #include "support/mutant_run.h"
 

@@ -1,9 +1,9 @@
-#include "patterns/leader_election/commit_liveness.h"
+#include "parts/raft/checks/commit_liveness.h"
 
 #include <catch2/catch.hpp>
 
+#include "parts/raft/raft.h"
 #include "patterns/leader_election/log_stream.h"
-#include "patterns/leader_election/raft.h"
 
 namespace orrery::test {
 

@@ -1,11 +1,11 @@
 // Planted bugs in configuration watching, and fencing tokens in stores.
 #include <algorithm>
 
-#include "services/coordination/config_watcher.h"
-#include "services/data/data.h"
-#include "services/data/key_value.h"
-#include "services/protocol/fencing_token.h"
-#include "services/server/service.h"
+#include "parts/coordination/config_watcher.h"
+#include "parts/data/data.h"
+#include "parts/data/key_value.h"
+#include "parts/protocol/fencing_token.h"
+#include "parts/server/service.h"
 #include "support/mutant_run.h"
 
 namespace orrery::test {

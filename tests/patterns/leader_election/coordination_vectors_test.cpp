@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <map>
 
+#include "parts/coordination/zookeeper_watches.h"
 #include "patterns/leader_election/coordination/etcd_backend.h"
 #include "patterns/leader_election/coordination/zookeeper_backend.h"
-#include "services/coordination/zookeeper_watches.h"
 #include "support/vectors.h"
 
 namespace orrery::coordination {

@@ -1,10 +1,10 @@
-#include "patterns/leader_election/election_liveness.h"
+#include "parts/raft/checks/election_liveness.h"
 
 #include <limits>
 
 #include <catch2/catch.hpp>
 
-#include "kit/record_stream.h"
+#include "parts/kit/record_stream.h"
 #include "patterns/registry.h"
 
 namespace orrery::test {

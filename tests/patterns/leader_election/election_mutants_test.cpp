@@ -1,15 +1,15 @@
 // Planted bugs in the Bully, ring and lease elections, each caught by an invariant in a whole run.
 #include <fmt/format.h>
 
+#include "parts/election/elected_node.h"
+#include "parts/election/etcd_candidate.h"
+#include "parts/election/kubernetes_candidate.h"
+#include "parts/election/zookeeper_candidate.h"
+#include "parts/server/service.h"
 #include "patterns/leader_election/classic/bully.h"
 #include "patterns/leader_election/classic/chang_roberts.h"
 #include "patterns/leader_election/lease/scheduled_job.h"
 #include "patterns/leader_election/lease_mutants.h"
-#include "services/election/elected_node.h"
-#include "services/election/etcd_candidate.h"
-#include "services/election/kubernetes_candidate.h"
-#include "services/election/zookeeper_candidate.h"
-#include "services/server/service.h"
 #include "support/mutant_run.h"
 
 namespace orrery::test::election_mutants {

@@ -1,8 +1,8 @@
-#include "patterns/leader_election/election_safety.h"
+#include "parts/raft/checks/election_safety.h"
 
 #include <catch2/catch.hpp>
 
-#include "kit/record_stream.h"
+#include "parts/kit/record_stream.h"
 
 namespace orrery::test {
 

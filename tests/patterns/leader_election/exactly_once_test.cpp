@@ -1,8 +1,8 @@
-#include "patterns/leader_election/exactly_once.h"
+#include "parts/raft/checks/exactly_once.h"
 
 #include <catch2/catch.hpp>
 
-#include "kit/client_records.h"
+#include "parts/kit/client_records.h"
 #include "patterns/leader_election/log_stream.h"
 
 namespace orrery::test {

@@ -1,4 +1,4 @@
-#include "patterns/leader_election/leader_completeness.h"
+#include "parts/raft/checks/leader_completeness.h"
 
 #include <catch2/catch.hpp>
 

@@ -1,12 +1,12 @@
-// A lease holder with a broken rule, shared with tests/planted.
+// A lease holder with a broken rule, shared with tests/study/planted.
 #pragma once
 
 #include <cstdint>
 #include <memory>
 
+#include "parts/election/elected_node.h"
+#include "parts/election/etcd_candidate.h"
 #include "patterns/leader_election/lease/scheduled_job.h"
-#include "services/election/elected_node.h"
-#include "services/election/etcd_candidate.h"
 
 namespace orrery::test::election_mutants {
 

@@ -1,4 +1,4 @@
-#include "patterns/leader_election/log_matching.h"
+#include "parts/raft/checks/log_matching.h"
 
 #include <catch2/catch.hpp>
 

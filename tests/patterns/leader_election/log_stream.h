@@ -1,9 +1,9 @@
 // The Records of a replicated log, made by hand in the words of the paper.
 #pragma once
 
-#include "kit/record_stream.h"
-#include "patterns/leader_election/log_events.h"
-#include "services/election/election_events.h"
+#include "parts/election/election_events.h"
+#include "parts/kit/record_stream.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery::test {
 

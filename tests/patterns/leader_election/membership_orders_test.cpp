@@ -6,7 +6,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/make_fault.h"
+#include "engine/faults/make_fault.h"
 
 using namespace orrery;
 using namespace orrery::literals;

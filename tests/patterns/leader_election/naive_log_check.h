@@ -8,8 +8,8 @@
 #include <tuple>
 #include <vector>
 
-#include "core/sink.h"
-#include "patterns/leader_election/raft_events.h"
+#include "base/core/sink.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery::test {
 

@@ -1,8 +1,8 @@
-#include "patterns/leader_election/one_vote_per_term.h"
+#include "parts/raft/checks/one_vote_per_term.h"
 
 #include <catch2/catch.hpp>
 
-#include "kit/record_stream.h"
+#include "parts/kit/record_stream.h"
 
 namespace orrery::test {
 

@@ -1,9 +1,9 @@
 // The rules of Raft's log and of what is built on it, one by one, on a single server with a fake context.
 #include <catch2/catch.hpp>
 
-#include "patterns/leader_election/log_events.h"
+#include "parts/data/key_value.h"
+#include "parts/raft/log_events.h"
 #include "patterns/leader_election/raft_server.h"
-#include "services/data/key_value.h"
 #include "support/store_call.h"
 
 namespace orrery::test {

@@ -3,10 +3,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "patterns/leader_election/raft_log.h"
-#include "patterns/leader_election/raft_progress.h"
-#include "patterns/leader_election/raft_rounds.h"
+#include "base/core/random.h"
+#include "parts/raft/raft_log.h"
+#include "parts/raft/raft_progress.h"
+#include "parts/raft/raft_rounds.h"
 #include "support/fake_storage.h"
 
 namespace orrery::test {

@@ -1,7 +1,7 @@
 // Rafts with one rule broken each, for the checkers to catch.
 #pragma once
 
-#include "patterns/leader_election/raft.h"
+#include "parts/raft/raft.h"
 
 namespace orrery::test {
 

@@ -1,9 +1,9 @@
 // Each election checker catches the Raft whose bug it is there for, and lets the right one pass.
 #include <catch2/catch.hpp>
 
-#include "patterns/leader_election/election_liveness.h"
-#include "patterns/leader_election/election_safety.h"
-#include "patterns/leader_election/one_vote_per_term.h"
+#include "parts/raft/checks/election_liveness.h"
+#include "parts/raft/checks/election_safety.h"
+#include "parts/raft/checks/one_vote_per_term.h"
 #include "patterns/leader_election/raft_mutants.h"
 #include "patterns/leader_election/random_schedule.h"
 #include "support/suite.h"

@@ -1,8 +1,8 @@
 // Raft servers on a FakeNetwork.
 #pragma once
 
-#include "patterns/leader_election/raft.h"
-#include "patterns/leader_election/raft_events.h"
+#include "parts/raft/raft.h"
+#include "parts/raft/raft_events.h"
 #include "support/fake_network.h"
 
 namespace orrery::test {

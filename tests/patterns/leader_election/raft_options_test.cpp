@@ -3,10 +3,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/fault.h"
-#include "patterns/leader_election/network_cuts.h"
+#include "engine/faults/fault.h"
+#include "parts/data/key_value.h"
+#include "parts/raft/checks/network_cuts.h"
 #include "patterns/leader_election/raft_server.h"
-#include "services/data/key_value.h"
 #include "support/store_call.h"
 
 namespace orrery::test {

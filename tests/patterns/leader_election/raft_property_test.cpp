@@ -1,9 +1,9 @@
 // Raft under random schedules, with the safety checkers on.
 #include <catch2/catch.hpp>
 
-#include "patterns/leader_election/election_safety.h"
+#include "parts/raft/checks/election_safety.h"
+#include "parts/raft/checks/one_vote_per_term.h"
 #include "patterns/leader_election/naive_log_check.h"
-#include "patterns/leader_election/one_vote_per_term.h"
 #include "patterns/leader_election/random_schedule.h"
 #include "support/store_call.h"
 #include "support/suite.h"

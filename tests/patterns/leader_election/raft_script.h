@@ -8,9 +8,9 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/data/key_value.h"
 #include "patterns/leader_election/raft_network.h"
-#include "services/data/key_value.h"
 #include "support/store_call.h"
 
 namespace orrery::test {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "parts/data/key_value.h"
 #include "patterns/leader_election/raft_network.h"
-#include "services/data/key_value.h"
 #include "support/store_call.h"
 
 namespace orrery::test {

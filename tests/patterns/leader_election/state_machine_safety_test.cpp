@@ -1,4 +1,4 @@
-#include "patterns/leader_election/state_machine_safety.h"
+#include "parts/raft/checks/state_machine_safety.h"
 
 #include <catch2/catch.hpp>
 

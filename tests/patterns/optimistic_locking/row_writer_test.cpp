@@ -3,8 +3,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/clients/client_events.h"
-#include "services/data/key_value.h"
+#include "parts/clients/client_events.h"
+#include "parts/data/key_value.h"
 #include "support/fake_context.h"
 
 using namespace orrery;

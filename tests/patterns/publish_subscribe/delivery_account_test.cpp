@@ -1,5 +1,5 @@
 // An account that updates its losses after every Record agrees with one that examines all messages once.
-#include "patterns/publish_subscribe/delivery_account.h"
+#include "parts/pubsub/delivery_account.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "patterns/publish_subscribe/broker_events.h"
+#include "parts/pubsub/broker_events.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"

@@ -1,4 +1,4 @@
-// Brokers and consumers with one rule broken each, shared with tests/planted.
+// Brokers and consumers with one rule broken each, shared with tests/study/planted.
 #pragma once
 
 #include "patterns/publish_subscribe/kafka/broker.h"

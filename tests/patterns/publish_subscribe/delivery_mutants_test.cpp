@@ -8,11 +8,11 @@
 #include <catch2/catch.hpp>
 
 #include "patterns/publish_subscribe/cloud_pubsub/handout_topic.h"
+#include "patterns/publish_subscribe/delivery_mutants.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/consumer.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_broker.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_client.h"
-#include "patterns/publish_subscribe/delivery_mutants.h"
 #include "support/locations.h"
 #include "support/mutant_run.h"
 

@@ -1,6 +1,6 @@
 #include <catch2/catch.hpp>
 
-#include "patterns/publish_subscribe/kafka/group_coordinator.h"
+#include "parts/pubsub/kafka/group_coordinator.h"
 
 using namespace orrery;
 using namespace orrery::pubsub;

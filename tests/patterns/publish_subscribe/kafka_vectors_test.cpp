@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "patterns/publish_subscribe/kafka/assignment.h"
-#include "patterns/publish_subscribe/kafka/partition_log.h"
-#include "patterns/publish_subscribe/kafka/partitioner.h"
+#include "parts/pubsub/kafka/assignment.h"
+#include "parts/pubsub/kafka/partition_log.h"
+#include "parts/pubsub/kafka/partitioner.h"
 #include "support/vectors.h"
 
 using namespace orrery;

@@ -1,7 +1,7 @@
 // What the recorded traces of Mosquitto do not cover: wills (MQTT 5, section 3.1.2.5) and full queues.
 #include <catch2/catch.hpp>
 
-#include "patterns/publish_subscribe/mqtt/mqtt_sessions.h"
+#include "parts/pubsub/mqtt/mqtt_sessions.h"
 
 using namespace orrery;
 using namespace orrery::pubsub;

@@ -3,8 +3,8 @@
 #include <map>
 #include <string>
 
-#include "patterns/publish_subscribe/mqtt/mqtt_sessions.h"
-#include "patterns/publish_subscribe/mqtt/topic_filter.h"
+#include "parts/pubsub/mqtt/mqtt_sessions.h"
+#include "parts/pubsub/mqtt/topic_filter.h"
 #include "support/vectors.h"
 
 using namespace orrery;

@@ -1,7 +1,7 @@
 // Preferred leader election in the controller's state machine.
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "patterns/publish_subscribe/kafka/cluster.h"
 
 namespace orrery::test {

@@ -4,9 +4,9 @@
 
 #include <catch2/catch.hpp>
 
+#include "parts/pubsub/handout_events.h"
 #include "patterns/publish_subscribe/cloud_pubsub/handout_topic.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
-#include "patterns/publish_subscribe/handout_events.h"
 #include "support/fake_context.h"
 #include "support/instant.h"
 

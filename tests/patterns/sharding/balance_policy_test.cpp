@@ -1,5 +1,5 @@
 // The balancer plans what MongoDB's unit tests expect of theirs: tests/vectors/sharding/README.md.
-#include "patterns/sharding/balance_policy.h"
+#include "parts/sharding/balance_policy.h"
 
 #include <algorithm>
 

@@ -3,8 +3,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "patterns/sharding/cassandra/cassandra_node.h"
-#include "patterns/sharding/leaderless/quorum_store.h"
+#include "parts/sharding/cassandra/cassandra_node.h"
+#include "parts/sharding/leaderless/quorum_store.h"
 #include "support/fake_network.h"
 #include "support/mutant_run.h"
 #include "support/store_call.h"

@@ -3,8 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/directory.h"
-#include "patterns/sharding/sharding_events.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

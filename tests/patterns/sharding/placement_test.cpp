@@ -5,8 +5,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/parameters.h"
-#include "services/form.h"
+#include "base/core/parameters.h"
+#include "parts/services/form.h"
 
 namespace orrery::test {
 

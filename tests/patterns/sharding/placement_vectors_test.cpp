@@ -1,7 +1,7 @@
 // Keys go where the published implementations put them: tests/vectors/sharding/README.md says which.
-#include "patterns/publish_subscribe/kafka/partitioner.h"
+#include "parts/pubsub/kafka/partitioner.h"
 #include "patterns/sharding/bucket_functions.h"
-#include "patterns/sharding/key_text.h"
+#include "parts/sharding/key_text.h"
 #include "support/vectors.h"
 
 namespace orrery::test {

@@ -1,11 +1,11 @@
 // Replica validity and CLUSTER FAILOVER on a fake network, and the rules of a client's topology refresh.
 #include <catch2/catch.hpp>
 
-#include "kit/client_records.h"
+#include "parts/kit/client_records.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/redis/redis_shard.h"
 #include "patterns/sharding/router.h"
 #include "patterns/sharding/shard.h"
-#include "patterns/sharding/sharding_events.h"
 #include "support/fake_network.h"
 #include "support/store_call.h"
 

@@ -2,7 +2,7 @@
 #include <map>
 #include <sstream>
 
-#include "patterns/sharding/key_text.h"
+#include "parts/sharding/key_text.h"
 #include "patterns/sharding/redis/redis_slots.h"
 #include "support/vectors.h"
 

@@ -1,4 +1,4 @@
-// Shards with one rule broken each, shared with tests/planted.
+// Shards with one rule broken each, shared with tests/study/planted.
 #pragma once
 
 #include <cstdint>

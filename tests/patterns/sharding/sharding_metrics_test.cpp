@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "kit/measure_events.h"
-#include "patterns/sharding/sharding_events.h"
+#include "parts/kit/measure_events.h"
+#include "parts/sharding/sharding_events.h"
 
 #include <catch2/catch.hpp>
 

@@ -1,9 +1,9 @@
 // The threshold of Cassandra's speculative reads.
-#include "patterns/sharding/cassandra/speculation.h"
+#include "parts/sharding/cassandra/speculation.h"
 
 #include <catch2/catch.hpp>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::test {
 

@@ -1,8 +1,8 @@
 // The arithmetic of a backfill: the volume of a log, and the throttle.
 #include <catch2/catch.hpp>
 
+#include "parts/database/log_volume.h"
 #include "patterns/strangler_fig/lag_throttle.h"
-#include "services/database/log_volume.h"
 
 namespace orrery::strangler {
 

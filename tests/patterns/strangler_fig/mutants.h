@@ -1,4 +1,4 @@
-// A facade and a change capture with one rule broken each, shared with tests/planted.
+// A facade and a change capture with one rule broken each, shared with tests/study/planted.
 #pragma once
 
 #include <cstdint>

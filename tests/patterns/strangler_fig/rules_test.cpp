@@ -1,15 +1,15 @@
 // Single rules of the controller, the facade and the change capture, each node alone.
 #include <catch2/catch.hpp>
 
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/data/key_value.h"
+#include "parts/protocol/fence.h"
 #include "patterns/registry.h"
 #include "patterns/strangler_fig/change_capture.h"
 #include "patterns/strangler_fig/facade.h"
 #include "patterns/strangler_fig/migration.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/data/key_value.h"
-#include "services/protocol/fence.h"
 #include "support/fake_context.h"
 
 namespace orrery::strangler {

@@ -1,9 +1,9 @@
 // The contracts of contracts.h for every kind of the registry.
 #include <catch2/catch.hpp>
 
-#include "composition/contracts.h"
-#include "composition/observed_run.h"
 #include "patterns/registry.h"
+#include "run/composition/contracts.h"
+#include "run/composition/observed_run.h"
 #include "support/golden_blocks.h"
 #include "support/suite.h"
 

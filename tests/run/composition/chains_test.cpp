@@ -6,9 +6,9 @@
 #include <fmt/ranges.h>
 #include <catch2/catch.hpp>
 
-#include "composition/examples.h"
-#include "composition/observed_run.h"
 #include "patterns/registry.h"
+#include "run/composition/examples.h"
+#include "run/composition/observed_run.h"
 #include "scenario/checks/group_checks.h"
 #include "support/golden_blocks.h"
 

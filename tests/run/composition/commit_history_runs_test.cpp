@@ -7,11 +7,11 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "composition/observed_run.h"
-#include "core/random.h"
+#include "base/core/random.h"
+#include "parts/data/commit_history.h"
+#include "run/composition/observed_run.h"
 #include "run/launch.h"
 #include "run/run.h"
-#include "services/data/commit_history.h"
 
 namespace orrery::test {
 

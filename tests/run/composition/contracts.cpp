@@ -1,4 +1,4 @@
-#include "composition/contracts.h"
+#include "run/composition/contracts.h"
 
 #include <algorithm>
 #include <map>
@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "composition/examples.h"
-#include "composition/observed_run.h"
-#include "faults/fault_example.h"
+#include "engine/faults/fault_example.h"
 #include "patterns/registry.h"
+#include "run/composition/examples.h"
+#include "run/composition/observed_run.h"
 
 namespace orrery::test {
 

@@ -1,7 +1,7 @@
 // What a kind must do because of its roles. Each function adds the outcomes of its runs to `golden`.
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 #include "support/golden_blocks.h"
 
 namespace orrery::test {

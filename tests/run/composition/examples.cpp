@@ -1,4 +1,4 @@
-#include "composition/examples.h"
+#include "run/composition/examples.h"
 
 #include <map>
 

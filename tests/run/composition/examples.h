@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::test {
 

@@ -1,4 +1,4 @@
-#include "composition/observed_run.h"
+#include "run/composition/observed_run.h"
 
 #include <sys/mman.h>
 
@@ -8,13 +8,13 @@
 #include <fmt/ranges.h>
 #include <catch2/catch.hpp>
 
-#include "kit/program_binding.h"
-#include "ledger/audit.h"
+#include "parts/kit/program_binding.h"
+#include "parts/protocol/digest.h"
 #include "run/launch.h"
+#include "run/ledger/audit.h"
 #include "run/programs.h"
 #include "run/run.h"
 #include "scenario/loader.h"
-#include "services/protocol/digest.h"
 #include "support/locations.h"
 
 namespace orrery::test {
@@ -95,7 +95,7 @@ ObservedRun observe(const std::string& text, const std::string& from, const std:
   run.warnings = scenario->warnings.str();
   std::vector<ProgramBinding> bindings;
   for (const std::string& group : program_groups(*scenario))
-    bindings.push_back({group, ORRERY_SOURCE_DIR "/tests/composition/relay.py"});
+    bindings.push_back({group, ORRERY_SOURCE_DIR "/tests/run/composition/relay.py"});
   CHECK(bind_programs(bindings));
   // The run is a child process.
   static auto* const shared = static_cast<Observation*>(
@@ -172,7 +172,7 @@ std::string outcome_text(const ObservedRun& run) {
 }
 
 std::string golden_path(const std::string& name) {
-  return ORRERY_SOURCE_DIR "/tests/composition/golden/" + name + ".txt";
+  return ORRERY_SOURCE_DIR "/tests/run/composition/golden/" + name + ".txt";
 }
 
 }  // namespace orrery::test

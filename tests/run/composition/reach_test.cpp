@@ -1,5 +1,5 @@
-// kit/reach.h against what nodes do: requests are counted in runs of random systems, and each group is taken away in
-// turn.
+// parts/kit/reach.h against what nodes do: requests are counted in runs of random systems, and each group is taken away
+// in turn.
 #include <algorithm>
 #include <random>
 #include <string>
@@ -9,8 +9,8 @@
 #include <fmt/ranges.h>
 #include <catch2/catch.hpp>
 
-#include "composition/observed_run.h"
 #include "patterns/registry.h"
+#include "run/composition/observed_run.h"
 #include "support/suite.h"
 
 namespace orrery::test {

@@ -8,7 +8,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "composition/observed_run.h"
+#include "run/composition/observed_run.h"
 #include "support/locations.h"
 
 namespace orrery::test {
@@ -17,7 +17,7 @@ namespace {
 
 void check_folder(const std::string& name) {
   namespace fs = std::filesystem;
-  const std::set<fs::path> files(fs::directory_iterator(ORRERY_SOURCE_DIR "/tests/composition/" + name), {});
+  const std::set<fs::path> files(fs::directory_iterator(ORRERY_SOURCE_DIR "/tests/run/composition/" + name), {});
   REQUIRE_FALSE(files.empty());
   for (const fs::path& file : files) {
     std::ostringstream content;

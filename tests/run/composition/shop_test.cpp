@@ -1,12 +1,12 @@
 // A planted bug at each hop of composed/shop breaks the end-to-end invariant.
 #include <catch2/catch.hpp>
 
+#include "parts/data/orders.h"
+#include "parts/pubsub/kafka/broker_messages.h"
 #include "patterns/cqrs/relay.h"
-#include "patterns/publish_subscribe/kafka/broker_messages.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
-#include "services/data/orders.h"
 #include "support/locations.h"
 #include "support/suite.h"
 

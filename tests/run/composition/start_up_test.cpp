@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "composition/examples.h"
-#include "composition/observed_run.h"
 #include "patterns/registry.h"
+#include "run/composition/examples.h"
+#include "run/composition/observed_run.h"
 #include "support/suite.h"
 
 namespace orrery::test {

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
-TESTS = Path(__file__).resolve().parents[1]
+TESTS = Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / folder) for folder in ("hostile/sweep", "compatibility", "support")]
 from configuration import Configuration  # noqa: E402
 from registry import Registry  # noqa: E402

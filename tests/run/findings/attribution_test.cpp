@@ -6,10 +6,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "findings/bursts.h"
-#include "findings/encounters.h"
-#include "findings/pressure.h"
-#include "services/protocol/service_events.h"
+#include "parts/protocol/service_events.h"
+#include "run/findings/bursts.h"
+#include "run/findings/encounters.h"
+#include "run/findings/pressure.h"
 #include "two_tiers.h"
 
 namespace orrery::findings {

@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "presentation/claim/figures.h"
-#include "presentation/claim/framing.h"
+#include "view/claim/figures.h"
+#include "view/claim/framing.h"
 
 int main(int count, char** arguments) try {
   using namespace orrery;

@@ -262,7 +262,7 @@ class Properties(unittest.TestCase):
                     self.assertEqual(waits(error_rate, policies), [(key, amount)])
 
     def test_a_crash_that_was_survived_takes_no_errors_from_a_later_outage(self) -> None:
-        text = (Path(__file__).parents[2] / "scenarios/sharding/two-of-three-masters.yaml").read_text()
+        text = (Path(__file__).parents[3] / "scenarios/sharding/two-of-three-masters.yaml").read_text()
         periods = {tuple(one["faults"]): period(one) for one in run_text(text)["findings"]
                    if one["kind"] == "failed_requests"}
         self.assertLess(periods["first",][1], periods["both",][0])

@@ -11,7 +11,7 @@ import suite
 from harness import ProgramTest
 from recount import recount
 
-sys.path.append(str(Path(__file__).parents[1] / "outcome"))
+sys.path.append(str(Path(__file__).parents[2] / "run/outcome"))
 from mixed_systems import mixed_system  # noqa: E402
 
 FIRST, LAST = map(int, os.environ.get("ORRERY_SYSTEMS", "1..100").split(".."))

@@ -1,10 +1,10 @@
-#include "findings/span_evidence.h"
+#include "run/findings/span_evidence.h"
 
 #include <catch2/catch.hpp>
 
-#include "findings/encounters.h"
-#include "services/calls/spans.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/spans.h"
+#include "parts/protocol/service_events.h"
+#include "run/findings/encounters.h"
 #include "support/span_log.h"
 #include "two_tiers.h"
 

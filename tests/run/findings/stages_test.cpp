@@ -1,16 +1,16 @@
-// Each stage of sim/findings, on values made by hand.
+// Each stage of sim/run/findings, on values made by hand.
 #include <random>
 
 #include <catch2/catch.hpp>
 
-#include "findings/baseline.h"
-#include "findings/bursts.h"
-#include "findings/deployment_clues.h"
-#include "findings/incident.h"
-#include "findings/thresholds.h"
-#include "services/calls/call_events.h"
-#include "services/deployment/deployment_events.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/deployment/deployment_events.h"
+#include "parts/protocol/service_events.h"
+#include "run/findings/baseline.h"
+#include "run/findings/bursts.h"
+#include "run/findings/deployment_clues.h"
+#include "run/findings/incident.h"
+#include "run/findings/thresholds.h"
 #include "two_tiers.h"
 
 namespace orrery::findings {

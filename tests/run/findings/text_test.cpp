@@ -1,11 +1,11 @@
 // The sentences of findings.
-#include "findings/text.h"
+#include "run/findings/text.h"
 
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
+#include "base/text/words.h"
 #include "patterns/registry.h"
-#include "text/words.h"
 
 namespace orrery {
 namespace {

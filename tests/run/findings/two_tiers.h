@@ -1,4 +1,4 @@
-// A small system, and values made by hand, for the tests of the stages of sim/findings.
+// A small system, and values made by hand, for the tests of the stages of sim/run/findings.
 #pragma once
 
 #include <algorithm>
@@ -7,10 +7,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "findings/incident.h"
+#include "parts/calls/call_events.h"
 #include "patterns/registry.h"
+#include "run/findings/incident.h"
 #include "scenario/loader.h"
-#include "services/calls/call_events.h"
 
 namespace orrery::findings {
 

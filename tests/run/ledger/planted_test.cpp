@@ -6,7 +6,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/server/service.h"
+#include "parts/server/service.h"
 #include "support/mutant_run.h"
 
 namespace orrery::test {

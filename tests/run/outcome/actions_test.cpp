@@ -1,14 +1,14 @@
 // Applies the actions that a click offers, as both front ends do, and looks for their consequences.
 #include <fmt/format.h>
 
-#include "findings/thresholds.h"
-#include "outcome/watched_run.h"
+#include "base/text/words.h"
+#include "run/findings/thresholds.h"
+#include "run/outcome/watched_run.h"
 #include "scenario/library.h"
 #include "support/suite.h"
 #include "support/test_part.h"
-#include "text/words.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 namespace {
 
 // Elections, trips, moves and rollbacks.
@@ -98,4 +98,4 @@ TEST_CASE("a fault outlasts the time that its target's peers need to notice it")
 }
 
 }  // namespace
-}  // namespace orrery::gui
+}  // namespace orrery::view

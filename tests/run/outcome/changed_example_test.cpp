@@ -1,14 +1,14 @@
 // The edit that goes with a change of a shipped scenario, and the runs that it gives.
-#include "editing/changed_example.h"
+#include "view/comparison/changed_example.h"
 
-#include "editing/branch_scenario.h"
-#include "editing/figures_compared.h"
-#include "outcome/finished.h"
 #include "run/badge.h"
 #include "run/checks.h"
 #include "run/goals.h"
+#include "run/outcome/finished.h"
 #include "run/outline.h"
 #include "scenario/library.h"
+#include "view/actions/branch_scenario.h"
+#include "view/comparison/figures_compared.h"
 
 namespace orrery {
 namespace {
@@ -20,7 +20,7 @@ constexpr const char* kFirstTrip = "circuit-breaker/first-trip";
 std::string shipped_text(const std::string& name) { return read_scenario_text(name).value().text; }
 
 std::string completed_text(const std::string& name, const std::string& text) {
-  return gui::withOriginalSetAside(scenario_text_as(text, name));
+  return view::withOriginalSetAside(scenario_text_as(text, name));
 }
 
 std::string with_replaced(std::string text, const std::string& old, const std::string& now) {
@@ -45,7 +45,7 @@ std::string told_sentence(const Scenario& scenario) {
 
 TEST_CASE("changed example: a saved run with one more shard passes, and misses a demonstration without the edit") {
   const std::string name = "sharding/first-rebalance";
-  const std::string edited = gui::withFault(shipped_text(name), "more", "{ at: 9s, add-shard: shard-4 }").value();
+  const std::string edited = view::withFault(shipped_text(name), "more", "{ at: 9s, add-shard: shard-4 }").value();
   const std::string longer = with_replaced(edited, "run_for: 14s", "run_for: 24s");
   const auto plain = run_saved(longer, "ring");
   CHECK(verdict_of(plain.result) == Verdict::failed);
@@ -84,13 +84,13 @@ TEST_CASE("changed example: the user's own expectations stay, also after a group
 
 TEST_CASE("changed example: only a change of the run causes the edit, and undoing that change undoes it") {
   const std::string original = shipped_text(kFirstTrip);
-  const std::string reseeded = gui::withSeed(original, 7).value() + "# a note\n";
+  const std::string reseeded = view::withSeed(original, 7).value() + "# a note\n";
   CHECK(completed_text(kFirstTrip, reseeded) == reseeded);
   const std::string changed = with_replaced(original, "wait_open: 2s", "wait_open: 3s");
   CHECK(completed_text("mine.yaml", changed) == changed);
   CHECK(completed_text(kFirstTrip, changed + "nonsense: [") == changed + "nonsense: [");
   const std::string text = completed_text(kFirstTrip, changed);
-  REQUIRE(gui::hasOriginalSetAside(text));
+  REQUIRE(view::hasOriginalSetAside(text));
   CHECK(completed_text(kFirstTrip, with_replaced(text, "wait_open: 3s", "wait_open: 2s")) == original);
 }
 
@@ -100,7 +100,7 @@ TEST_CASE("changed example: every shipped scenario keeps only its goals, and the
     ScenarioText source = read_scenario_text(entry.name).value();
     const std::vector<Scenario> before = ParsedScenario(source).load_each().value();
     if (std::ranges::any_of(before.front().groups, [](const Group& one) { return is_program(*one.kind); })) continue;
-    source.text = gui::withOriginalTakenOut(source);
+    source.text = view::withOriginalTakenOut(source);
     const std::vector<Scenario> after = ParsedScenario(source).load_each().value();
     for (const Scenario& variant : after) {
       CHECK(std::ranges::none_of(variant.expectations, describes_only_original));
@@ -116,8 +116,8 @@ TEST_CASE("the result about one crash is not told of a run that later loses its 
   const std::string original = shipped_text("leader-election/first-failover");
   CHECK_THAT(told_sentence(run_saved(original).scenario), Contains("a follower took over"));
   std::string text = with_replaced(original, "run_for: 3s", "run_for: 8s");
-  text = gui::withFault(text, "first-dies", "{ at: 2800ms, crash: server-1, for: 2500ms }").value();
-  text = gui::withFault(text, "second-dies", "{ at: 2800ms, crash: server-2, for: 2500ms }").value();
+  text = view::withFault(text, "first-dies", "{ at: 2800ms, crash: server-1, for: 2500ms }").value();
+  text = view::withFault(text, "second-dies", "{ at: 2800ms, crash: server-2, for: 2500ms }").value();
   const auto [scenario, result] = run_saved(with_yaml_value(text, {"accept"}, "[leader outages]").value());
   REQUIRE(passes(verdict_of(result)));
   CHECK_THAT(told_sentence(scenario), !Contains("a follower took over"));
@@ -130,11 +130,11 @@ TEST_CASE("the same failures in a longer run are the same outcome") {
       kFirstTrip, {"", {{"run_for", "12s"}, {"faults.more", "{ at: 2050ms, crash: database, for: 2s }"}}}));
   REQUIRE(run_outcome(after.scenario, after.result)[Cost::failed] == 48);
   for (const auto& [first, second] : {std::pair(&before, &after), std::pair(&after, &before)}) {
-    const gui::FiguresCompared found =
-        gui::compareFigures({first->scenario, first->result}, {second->scenario, second->result});
+    const view::FiguresCompared found =
+        view::compareFigures({first->scenario, first->result}, {second->scenario, second->result});
     CHECK(found.trend == Trend::neutral);
     CHECK(found.conclusion == "The outcome is the same.");
-    const auto failed = std::ranges::find(found.leading, "Failed requests", &gui::FigureChange::label);
+    const auto failed = std::ranges::find(found.leading, "Failed requests", &view::FigureChange::label);
     REQUIRE(failed != found.leading.end());
     CHECK(failed->before == failed->after);
   }

@@ -59,7 +59,7 @@ class ColoursTest(unittest.TestCase):
         for title, listed in (("Misses", misses), ("False alarms", having(["amber", "red"], "works")),
                               ("Green, but disturbed", having(["green"], "disturbed"))):
             print(f"{title}: {len(listed)}", *listed, sep="\n  ")
-        print("`python3 tests/outcome/mixed_systems.py SEED` prints a scenario; probe.py prints it with the probe.",
+        print("`python3 tests/run/outcome/mixed_systems.py SEED` prints a scenario; probe.py prints it with the probe.",
               flush=True)
         self.assertEqual(errors, [])
         self.assertEqual([one.seed for one in misses], [])

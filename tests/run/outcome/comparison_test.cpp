@@ -1,6 +1,6 @@
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "run/outcome_change.h"
 
 namespace orrery {

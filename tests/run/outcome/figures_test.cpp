@@ -4,16 +4,16 @@
 
 #include <fmt/format.h>
 
-#include "editing/runs_compared.h"
-#include "kit/captions.h"
-#include "outcome/watched_run.h"
-#include "presentation/claim/figures.h"
-#include "presentation/claim/framing.h"
+#include "parts/kit/captions.h"
 #include "run/badge.h"
+#include "run/outcome/watched_run.h"
 #include "scenario/library.h"
 #include "support/suite.h"
+#include "view/claim/figures.h"
+#include "view/claim/framing.h"
+#include "view/comparison/runs_compared.h"
 
-namespace orrery::gui::figure_tests {
+namespace orrery::view::figure_tests {
 namespace {
 
 using namespace literals;
@@ -23,7 +23,7 @@ using picture::Shape;
 using Settings = std::vector<std::pair<std::string, std::string>>;
 
 Scenario ownSystem(const std::string& name, const Settings& settings = {}) {
-  return test::loaded(ORRERY_SOURCE_DIR "/tests/outcome/systems/" + name + ".yaml", {"", settings});
+  return test::loaded(ORRERY_SOURCE_DIR "/tests/run/outcome/systems/" + name + ".yaml", {"", settings});
 }
 
 // What the user sees at one moment.
@@ -234,4 +234,4 @@ TEST_CASE("figures: after any action on a starter, the figure is the chart's las
 }
 
 }  // namespace
-}  // namespace orrery::gui::figure_tests
+}  // namespace orrery::view::figure_tests

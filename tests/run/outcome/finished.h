@@ -1,8 +1,8 @@
 // Runs a scenario without a run file.
 #pragma once
 
-#include "presentation/claim/consequence.h"
 #include "support/traced_run.h"
+#include "view/claim/consequence.h"
 
 namespace orrery::test {
 

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "outcome/finished.h"
 #include "run/badge.h"
+#include "run/outcome/finished.h"
 
 namespace orrery {
 namespace {

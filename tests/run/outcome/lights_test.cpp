@@ -1,14 +1,14 @@
 // The badges of shipped scenarios, for every variant and knob value.
 #include <fmt/format.h>
 
-#include "editing/changed_example.h"
-#include "findings/thresholds.h"
-#include "outcome/finished.h"
 #include "run/badge.h"
 #include "run/checks.h"
+#include "run/findings/thresholds.h"
 #include "run/goals.h"
+#include "run/outcome/finished.h"
 #include "scenario/library.h"
 #include "support/test_part.h"
+#include "view/comparison/changed_example.h"
 
 namespace orrery {
 namespace {
@@ -58,7 +58,7 @@ TEST_CASE("a stored result without findings is not green if its requests failed"
 // As the window and the page run it.
 tl::expected<Scenario, Diagnostics> changed(const std::string& name, const LoadOptions& options) {
   ScenarioText source = read_scenario_text(name).value();
-  source.text = gui::withOriginalSetAside(source, options);
+  source.text = view::withOriginalSetAside(source, options);
   return load_scenario_text(source, options);
 }
 

@@ -1,14 +1,14 @@
 // A recorded run, and the actions that a click offers in it.
 #pragma once
 
-#include "editing/action_time.h"
-#include "editing/admin_commands.h"
-#include "editing/branch_scenario.h"
-#include "editing/breaks.h"
-#include "outcome/finished.h"
-#include "presentation/claim/claim.h"
+#include "run/outcome/finished.h"
+#include "view/actions/action_time.h"
+#include "view/actions/admin_commands.h"
+#include "view/actions/branch_scenario.h"
+#include "view/actions/breaks.h"
+#include "view/claim/claim.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct Action {
   AdminCommand command;
@@ -79,4 +79,4 @@ struct WatchedRun {
   Marks marks{file};
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

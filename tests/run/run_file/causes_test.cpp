@@ -1,4 +1,4 @@
-#include "run_file/causes.h"
+#include "run/run_file/causes.h"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 #include <fstream>
 
 #include "run/metrics.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/frame.h"
+#include "run/run_file/replay.h"
+#include "run/run_file/sqlite.h"
 #include "run/summary_queries.h"
-#include "run_file/closing.h"
-#include "run_file/frame.h"
-#include "run_file/replay.h"
-#include "run_file/sqlite.h"
 #include "support/traced_run.h"
 
 using namespace orrery;

@@ -1,6 +1,6 @@
-#include "run_file/diff.h"
+#include "run/run_file/diff.h"
 
-#include "run_file/event_text.h"
+#include "run/run_file/event_text.h"
 #include "support/traced_run.h"
 
 using namespace orrery;

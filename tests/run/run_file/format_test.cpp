@@ -1,8 +1,8 @@
-#include "run_file/format.h"
+#include "run/run_file/format.h"
 
 #include <set>
 
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 #include "support/traced_run.h"
 
 using namespace orrery;

@@ -1,4 +1,4 @@
-#include "run_file/frame.h"
+#include "run/run_file/frame.h"
 
 #include "support/traced_run.h"
 

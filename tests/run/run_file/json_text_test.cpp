@@ -1,9 +1,9 @@
-#include "run_file/json_text.h"
+#include "run/run_file/json_text.h"
 
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 
 using namespace orrery;
 using namespace orrery::run_file;

@@ -1,11 +1,11 @@
-#include "run_file/looks.h"
+#include "run/run_file/looks.h"
 
 #include <map>
 
 #include <catch2/catch.hpp>
 
-#include "services/calls/breaker/breaker_events.h"
-#include "services/election/election_events.h"
+#include "parts/calls/breaker/breaker_events.h"
+#include "parts/election/election_events.h"
 
 namespace orrery::run_file {
 

@@ -3,10 +3,10 @@
 
 #include <fmt/ranges.h>
 
-#include "core/random.h"
-#include "run_file/cut_copy.h"
-#include "run_file/frame.h"
-#include "run_file/sqlite.h"
+#include "base/core/random.h"
+#include "run/run_file/cut_copy.h"
+#include "run/run_file/frame.h"
+#include "run/run_file/sqlite.h"
 #include "support/traced_run.h"
 
 using namespace orrery;

@@ -1,11 +1,11 @@
-#include "run_file/pending_timers.h"
+#include "run/run_file/pending_timers.h"
 
 #include <algorithm>
 #include <map>
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
+#include "base/core/random.h"
 
 namespace orrery::run_file {
 

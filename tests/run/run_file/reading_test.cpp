@@ -1,9 +1,9 @@
 #include <fstream>
 
-#include "run_file/event_json.h"
-#include "run_file/event_text.h"
-#include "run_file/sqlite.h"
-#include "run_file/statements.h"
+#include "run/run_file/event_json.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/sqlite.h"
+#include "run/run_file/statements.h"
 #include "support/traced_run.h"
 
 using namespace orrery;

@@ -7,8 +7,8 @@
 
 #include "run/badge.h"
 #include "run/checks.h"
-#include "run_file/closing.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/sqlite.h"
 #include "support/locations.h"
 #include "support/traced_run.h"
 

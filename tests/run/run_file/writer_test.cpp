@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 
 #include "run/fingerprint.h"
-#include "run_file/replay.h"
-#include "run_file/target_file.h"
+#include "run/run_file/replay.h"
+#include "run/run_file/target_file.h"
 #include "support/suite.h"
 #include "support/traced_run.h"
 

@@ -5,12 +5,12 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/deployment/deployment_settings.h"
-#include "services/events/lag_survey.h"
-#include "supervisor/scale_decider.h"
-#include "supervisor/usage_meter.h"
+#include "base/text/words.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/events/lag_survey.h"
+#include "run/supervisor/scale_decider.h"
+#include "run/supervisor/usage_meter.h"
 #include "support/locations.h"
-#include "text/words.h"
 
 namespace orrery::test::autoscaler {
 
@@ -135,7 +135,7 @@ std::vector<int> decisions(const std::string& setting, std::string_view value, i
 }  // namespace
 
 TEST_CASE("the autoscaler agrees with the unit tests of Kubernetes") {
-  std::ifstream table(ORRERY_SOURCE_DIR "/tests/supervisor/kubernetes_autoscaler_cases.txt");
+  std::ifstream table(ORRERY_SOURCE_DIR "/tests/run/supervisor/kubernetes_autoscaler_cases.txt");
   int compared = 0;
   for (std::string line; std::getline(table, line);) {
     const Fields fields = words(line);

@@ -33,7 +33,7 @@ class LifecycleTest(SupervisedRuns):
         self.assertEqual(self.times("started", "web-%"), [2, 5])
 
     def test_a_process_starts_when_a_platform_turns_its_host_on(self) -> None:
-        platform = Path(__file__).resolve().parents[1] / "engine/platforms/churn.xml"
+        platform = Path(__file__).resolve().parents[2] / "engine/platforms/churn.xml"
         file = self.scenario({host: service(start_time="1s") | {"on": [host]} for host in ("flaky", "late")})
         self.orrery("run", file, "--set", f"network.platform={platform}", "--trace", "run.orrery")
         self.assertEqual((self.times("restarted", "flaky-%"), self.times("started", "late-%")), ([4.5], [2]))

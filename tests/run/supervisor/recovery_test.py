@@ -15,7 +15,7 @@ from random_deployment import Settings, random_deployment
 
 import yaml
 
-SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
+SCENARIOS = Path(__file__).resolve().parents[3] / "scenarios"
 POD = Path(__file__).resolve().parent / "data/large-pod.yaml"
 FIRST, LAST = map(int, os.environ.get("ORRERY_SEEDS", "1..5").split(".."))
 FOLDERS = ("ambassador", "cqrs", "event-sourcing", "leader-election", "publish-subscribe", "sharding", "strangler-fig")

@@ -1,13 +1,13 @@
 // The numbers are those of rolling_test.go and sync_test.go in Kubernetes' pkg/controller/deployment.
-#include "supervisor/replica_sets.h"
+#include "run/supervisor/replica_sets.h"
 
 #include <string>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "services/deployment/deployment_settings.h"
-#include "supervisor/replica_controller.h"
+#include "parts/deployment/deployment_settings.h"
+#include "run/supervisor/replica_controller.h"
 
 namespace orrery::supervisor {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "supervisor/probe_verdict.h"
-#include "supervisor/restart_backoff.h"
+#include "run/supervisor/probe_verdict.h"
+#include "run/supervisor/restart_backoff.h"
 
 namespace orrery::supervisor {
 namespace {

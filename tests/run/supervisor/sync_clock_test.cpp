@@ -1,8 +1,8 @@
-#include "supervisor/sync_clock.h"
+#include "run/supervisor/sync_clock.h"
 
 #include <catch2/catch.hpp>
 
-#include "supervisor/restart_backoff.h"
+#include "run/supervisor/restart_backoff.h"
 
 namespace orrery::supervisor {
 namespace {

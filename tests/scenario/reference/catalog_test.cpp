@@ -1,16 +1,16 @@
-#include "reference/catalog.h"
+#include "scenario/reference/catalog.h"
 
 #include <set>
 
 #include <catch2/catch.hpp>
 
-#include "core/life_cycle.h"
-#include "kit/program_report.h"
+#include "base/core/life_cycle.h"
+#include "parts/kit/program_report.h"
 #include "patterns/registry.h"
-#include "reference/help_text.h"
-#include "reference/lookup.h"
 #include "run/invariants.h"
 #include "scenario/loader.h"
+#include "scenario/reference/help_text.h"
+#include "scenario/reference/lookup.h"
 
 namespace orrery::reference {
 

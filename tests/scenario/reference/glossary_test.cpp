@@ -1,4 +1,4 @@
-#include "reference/glossary.h"
+#include "scenario/reference/glossary.h"
 
 #include <fstream>
 #include <sstream>
@@ -6,10 +6,10 @@
 #include <catch2/catch.hpp>
 
 #include "patterns/registry.h"
-#include "reference/catalog.h"
-#include "reference/check_terms.h"
-#include "reference/lookup.h"
-#include "reference/words.h"
+#include "scenario/reference/catalog.h"
+#include "scenario/reference/check_terms.h"
+#include "scenario/reference/lookup.h"
+#include "scenario/reference/words.h"
 #include "support/locations.h"
 
 namespace orrery::reference {
@@ -75,7 +75,7 @@ TEST_CASE("each core course term has a definition and a scenario") {
 }
 
 TEST_CASE("the terms that runs print are known") {
-  std::ifstream file(ORRERY_SOURCE_DIR "/tests/reference/printed_terms.txt");
+  std::ifstream file(ORRERY_SOURCE_DIR "/tests/scenario/reference/printed_terms.txt");
   for (std::string line; std::getline(file, line);) {
     std::istringstream terms(line.starts_with('#') ? "" : line);
     for (std::string term; std::getline(terms >> std::ws, term, ',');) {

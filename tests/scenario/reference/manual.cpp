@@ -1,20 +1,20 @@
-#include "reference/manual.h"
+#include "scenario/reference/manual.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/statistic.h"
-#include "faults/nemesis.h"
+#include "base/core/statistic.h"
+#include "engine/faults/nemesis.h"
+#include "parts/calls/products.h"
 #include "patterns/registry.h"
-#include "reference/catalog.h"
-#include "reference/help_text.h"
-#include "reference/lookup.h"
-#include "reference/preset_tables.h"
-#include "reference/products.h"
-#include "reference/shelves.h"
 #include "scenario/language/short_forms.h"
-#include "services/calls/products.h"
+#include "scenario/reference/catalog.h"
+#include "scenario/reference/help_text.h"
+#include "scenario/reference/lookup.h"
+#include "scenario/reference/preset_tables.h"
+#include "scenario/reference/products.h"
+#include "scenario/reference/shelves.h"
 
 namespace orrery::reference {
 
@@ -71,7 +71,7 @@ std::string by_pattern(Category category, const std::string& head, std::string (
 }
 
 std::string scenario_link(const Entry& scenario, std::string_view label) {
-  return fmt::format("[{}](../../scenarios/{}.yaml)", label, scenario.name);
+  return fmt::format("[{}](../../../scenarios/{}.yaml)", label, scenario.name);
 }
 
 std::string glossary_row(const Entry& entry) {

@@ -1,13 +1,13 @@
-#include "reference/search.h"
+#include "scenario/reference/search.h"
 
 #include <fstream>
 
 #include <catch2/catch.hpp>
 
-#include "reference/catalog.h"
-#include "reference/lookup.h"
-#include "reference/shelves.h"
-#include "reference/words.h"
+#include "scenario/reference/catalog.h"
+#include "scenario/reference/lookup.h"
+#include "scenario/reference/shelves.h"
+#include "scenario/reference/words.h"
 #include "support/locations.h"
 
 namespace orrery::reference {
@@ -100,7 +100,7 @@ TEST_CASE("a misspelt query is corrected, and a meaningless one finds nothing") 
 }
 
 TEST_CASE("most plain questions find an answer in the first row of four scenarios", "[slow]") {
-  std::ifstream file(ORRERY_SOURCE_DIR "/tests/reference/questions.txt");
+  std::ifstream file(ORRERY_SOURCE_DIR "/tests/scenario/reference/questions.txt");
   int answered = 0;
   for (std::string line; std::getline(file, line);) {
     const std::size_t bar = line.find(" | ");

@@ -1,4 +1,4 @@
-#include "reference/starters.h"
+#include "scenario/reference/starters.h"
 
 #include <fstream>
 #include <string>

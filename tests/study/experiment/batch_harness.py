@@ -2,7 +2,7 @@
 import sys
 from pathlib import Path
 
-TESTS = Path(__file__).resolve().parents[1]
+TESTS = Path(__file__).resolve().parents[2]
 sys.path.append(str(TESTS / "compatibility"))
 from harness import ProgramTest  # noqa: E402
 

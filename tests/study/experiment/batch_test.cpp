@@ -1,5 +1,5 @@
 // Batches of real runs: what they leave behind does not depend on how they came to their end.
-#include "experiment/batch.h"
+#include "study/experiment/batch.h"
 
 #include <sys/wait.h>
 #include <unistd.h>
@@ -11,11 +11,11 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "experiment/analysis/summary.h"
-#include "experiment/planning/plan.h"
-#include "experiment/storage/stored_results.h"
 #include "run/run.h"
 #include "scenario/loader.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/planning/plan.h"
+#include "study/experiment/storage/stored_results.h"
 #include "support/temporary_folder.h"
 
 using namespace orrery;

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include <catch2/catch.hpp>
-#include "experiment/report/figure.h"
-#include "experiment/report/pareto_chart.h"
+#include "study/experiment/report/figure.h"
+#include "study/experiment/report/pareto_chart.h"
 
 namespace orrery::experiment {
 namespace {

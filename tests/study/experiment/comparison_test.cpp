@@ -3,8 +3,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "experiment/analysis/summary.h"
+#include "base/core/random.h"
+#include "study/experiment/analysis/summary.h"
 
 using namespace orrery;
 using namespace orrery::experiment;

@@ -3,10 +3,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "experiment/analysis/factorial/design.h"
-#include "kit/captions.h"
+#include "base/text/words.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
-#include "text/words.h"
+#include "study/experiment/analysis/factorial/design.h"
 
 namespace orrery::experiment {
 

@@ -1,8 +1,8 @@
 // The effects of factors and their wording, on studies with a known result.
 #include <catch2/catch.hpp>
 
-#include "experiment/analysis/effect_rows.h"
-#include "experiment/analysis/effect_tables.h"
+#include "study/experiment/analysis/effect_rows.h"
+#include "study/experiment/analysis/effect_tables.h"
 #include "support/suite.h"
 #include "synthetic_study.h"
 

@@ -1,12 +1,12 @@
 // The search for the best settings, on functions instead of scenarios.
-#include "experiment/tuning/optimiser.h"
+#include "study/experiment/tuning/optimiser.h"
 
 #include <map>
 #include <set>
 
 #include <catch2/catch.hpp>
 
-#include "experiment/synthetic_problem.h"
+#include "study/experiment/synthetic_problem.h"
 #include "support/suite.h"
 
 namespace orrery::experiment::tuning {

@@ -1,11 +1,11 @@
-#include "experiment/planning/plan.h"
+#include "study/experiment/planning/plan.h"
 
 #include <fstream>
 
 #include <catch2/catch.hpp>
 
-#include "experiment/analysis/summary.h"
-#include "experiment/planning/experiment_file.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/planning/experiment_file.h"
 #include "support/temporary_folder.h"
 
 using namespace orrery;

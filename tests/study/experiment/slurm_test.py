@@ -1,4 +1,4 @@
-"""The Slurm launcher, with the stand-ins in tests/slurm/fake. The target slurm_trial tries a real Slurm."""
+"""The Slurm launcher, with the stand-ins in tests/study/slurm/fake. The target slurm_trial tries a real Slurm."""
 import os
 import signal
 import subprocess
@@ -13,7 +13,7 @@ class Slurm(BatchTest):
     def setUp(self):
         super().setUp()
         (self.folder / "fake").mkdir()
-        self.environment.update(PATH=f"{TESTS}/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
+        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
 
     def arguments(self, tasks=3, seeds="1..3", out="r"):
         return ["batch", "q.yaml", *WORKERS, "--seeds", seeds, "-q", "--out", out, "--launcher=slurm",

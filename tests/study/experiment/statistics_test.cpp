@@ -1,4 +1,4 @@
-#include "experiment/analysis/statistics.h"
+#include "study/experiment/analysis/statistics.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,8 +7,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/distribution.h"
-#include "core/random.h"
+#include "base/core/distribution.h"
+#include "base/core/random.h"
 
 using namespace orrery;
 using namespace orrery::experiment;

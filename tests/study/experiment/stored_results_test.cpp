@@ -1,14 +1,14 @@
 // Results are reopened and saved from the database alone, as the window does it.
-#include "experiment/storage/stored_results.h"
+#include "study/experiment/storage/stored_results.h"
 
 #include <catch2/catch.hpp>
 
-#include "experiment/analysis/summary.h"
-#include "experiment/batch.h"
-#include "experiment/planning/plan.h"
-#include "experiment/report/report.h"
-#include "experiment/storage/experiment_json.h"
-#include "output/digest.h"
+#include "base/output/digest.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/batch.h"
+#include "study/experiment/planning/plan.h"
+#include "study/experiment/report/report.h"
+#include "study/experiment/storage/experiment_json.h"
 #include "support/temporary_folder.h"
 
 using namespace orrery;

@@ -6,7 +6,7 @@
 #include <limits>
 #include <vector>
 
-#include "experiment/tuning/optimiser.h"
+#include "study/experiment/tuning/optimiser.h"
 
 namespace orrery::experiment::tuning {
 

@@ -5,10 +5,10 @@
 #include <functional>
 #include <numbers>
 
-#include "core/check.h"
-#include "core/random.h"
-#include "experiment/analysis/summary.h"
-#include "experiment/planning/plan.h"
+#include "base/core/check.h"
+#include "base/core/random.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/planning/plan.h"
 
 namespace orrery::test {
 

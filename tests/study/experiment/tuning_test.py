@@ -120,7 +120,7 @@ class Tuning(BatchTest):
 
     def test_a_violated_invariant_disqualifies_but_a_failed_expectation_does_not(self) -> None:
         self.tune("--vary=system.server.reads=local,log", "--minimise=mean latency of client", budget=20,
-                  what=str(TESTS / "experiment/tuning/stale-reads.yaml"))
+                  what=str(TESTS / "study/experiment/tuning/stale-reads.yaml"))
         self.assertEqual(self.results(), {"log": "winner", "local": "violated invariant"})
 
     @suite.long
@@ -170,7 +170,7 @@ class Tuning(BatchTest):
 
     def slurm_command(self) -> list[str]:
         (self.folder / "fake").mkdir()
-        self.environment.update(PATH=f"{TESTS}/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
+        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
         return self.command(*SPACE, "--launcher=slurm", "--jobs=2", budget=30)
 
     @suite.long

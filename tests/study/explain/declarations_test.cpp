@@ -4,13 +4,13 @@
 
 #include <catch2/catch.hpp>
 
-#include "analysis/explain/explain.h"
-#include "analysis/explain/other_values.h"
-#include "analysis/moves/design_settings.h"
-#include "kit/phrase_text.h"
+#include "base/text/words.h"
+#include "parts/calls/policies.h"
+#include "parts/kit/phrase_text.h"
 #include "patterns/registry.h"
-#include "services/calls/policies.h"
-#include "text/words.h"
+#include "study/explain/explain.h"
+#include "study/explain/other_values.h"
+#include "study/moves/design_settings.h"
 
 namespace orrery {
 namespace {

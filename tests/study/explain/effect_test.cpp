@@ -1,4 +1,4 @@
-#include "analysis/explain/effect.h"
+#include "study/explain/effect.h"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "analysis/explain/holding.h"
+#include "study/explain/holding.h"
 
 #include <catch2/catch.hpp>
 

@@ -74,7 +74,7 @@ class Mechanisms(ProgramTest):
         self.assertTrue(begin * 1e9 <= episode["begin_ns"] < episode["last_ns"] <= end * 1e9)
 
     def test_a_saga_breaks_when_a_crash_interrupts_it(self):
-        file = Path(__file__).parents[1] / "findings/systems/interrupted-sagas.yaml"
+        file = Path(__file__).parents[2] / "run/findings/systems/interrupted-sagas.yaml"
         violation = next(one for one in self.json("run", file, codes=(1,))["runs"][0]["findings"]
                          if one["evidence"] == "sagas_broken")
         self.assertEqual(violation["episodes"][0]["begin_ns"], 12 * 10**9)
@@ -92,14 +92,14 @@ class Mechanisms(ProgramTest):
         self.assertRegex("; ".join(first["mechanism"]), "while it was down.*retried.*elected leader")
 
     def test_a_saga_has_the_reasons_of_its_steps(self):
-        file = Path(__file__).parents[1] / "findings/systems/rejected-undo.yaml"
+        file = Path(__file__).parents[2] / "run/findings/systems/rejected-undo.yaml"
         found = self.json("run", file, "--until", "15s", codes=(0, 1))["runs"][0]["findings"]
         self.assertRegex(str(next(one for one in found if one["total"])["mechanism"]), "breaker.*at hotels")
 
     def test_a_failure_precedes_the_harm_and_a_recovery_ends_it(self):
         for name, true, false in [("parcel-kafka", "lasted until kafka-2 came back at 25 s", "partitions at 25 s"),
                                   ("wallet-ledger", "waited for the slow journal", "conflicts")]:
-            found = self.json("run", Path(__file__).parents[1] / f"findings/systems/{name}.yaml")["runs"][0]["findings"]
+            found = self.json("run", Path(__file__).parents[2] / f"run/findings/systems/{name}.yaml")["runs"][0]["findings"]
             self.assertIn(true, str(found[0]["mechanism"]))
             self.assertNotIn(false, str(found[0]["mechanism"]))
 
@@ -382,7 +382,7 @@ expect: [{ metric: success_rate, of: user, at_least: 99% }]""")
         self.assertIn(f"{failed:.0f} failed (whole run)", description)
 
     def test_a_consistency_level_that_a_fault_changes_is_not_quoted(self):
-        file = Path(__file__).parents[1] / "findings/systems/pushed-quorum.yaml"
+        file = Path(__file__).parents[2] / "run/findings/systems/pushed-quorum.yaml"
         mechanism = str(self.json("run", file, codes=(0, 1))["runs"][0]["findings"][0]["mechanism"])
         self.assertIn("to cassandra timed out", mechanism)
         self.assertNotIn("LOCAL_QUORUM", mechanism)

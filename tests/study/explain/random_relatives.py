@@ -18,7 +18,7 @@ from typing import Any
 
 import yaml
 
-SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
+SCENARIOS = Path(__file__).resolve().parents[3] / "scenarios"
 RELATIVES = 10
 COSTS = ("damaged", "failed", "job_runs", "late", "behind", "leadership")
 UNITS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600}

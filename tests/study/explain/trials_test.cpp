@@ -1,8 +1,8 @@
 #include <catch2/catch.hpp>
 
-#include "analysis/trials/relatives.h"
-#include "analysis/trials/trial.h"
 #include "scenario/loader.h"
+#include "study/trials/relatives.h"
+#include "study/trials/trial.h"
 
 namespace orrery::trials {
 namespace {

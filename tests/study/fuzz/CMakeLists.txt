@@ -1,4 +1,4 @@
-# The tests of sim/analysis/fuzz. tests/fuzz fuzzes the file readers, and tests/planted measures what the search finds.
+# The tests of sim/study/fuzz. tests/fuzz fuzzes the file readers, and tests/study/planted measures what the search finds.
 foreach(name false_alarms flaws fuzz harms parts shrink)
   orrery_python_test("search: ${name}" ${name}_test.py)
 endforeach()

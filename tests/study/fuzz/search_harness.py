@@ -3,7 +3,7 @@ import shlex
 import sys
 from pathlib import Path
 
-TESTS = Path(__file__).resolve().parents[1]
+TESTS = Path(__file__).resolve().parents[2]
 sys.path.append(str(TESTS / "compatibility"))
 from harness import ProgramTest  # noqa: E402
 

@@ -1,12 +1,12 @@
-#include "analysis/moves/catalogue.h"
+#include "study/moves/catalogue.h"
 
 #include <filesystem>
 
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
+#include "base/text/words.h"
 #include "support/golden_text.h"
-#include "text/words.h"
 
 namespace orrery::moves {
 
@@ -22,7 +22,7 @@ TEST_CASE("each move has signs, a short drawback, a lesson and a row in the refe
     CHECK(!move.signs.empty());
     CHECK(words(move.drawback).size() <= 10);
     CHECK(std::filesystem::exists(fmt::format("{}/scenarios/{}.yaml", ORRERY_SOURCE_DIR, move.lesson)));
-    CHECK(reference.find(fmt::format("| [{}](../../scenarios/{}.yaml) | `{}` |", move.name, move.lesson, move.id)) !=
+    CHECK(reference.find(fmt::format("| [{}](../../../scenarios/{}.yaml) | `{}` |", move.name, move.lesson, move.id)) !=
           std::string::npos);
   }
   const auto is_row = [](std::string_view line) { return line.starts_with("| ["); };

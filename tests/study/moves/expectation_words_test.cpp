@@ -3,10 +3,10 @@
 
 #include <catch2/catch.hpp>
 
-#include "builder/references.h"
-#include "builder/system_builder.h"
+#include "study/builder/references.h"
+#include "study/builder/system_builder.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 namespace {
 
 const std::string kWordedSystem =
@@ -20,9 +20,9 @@ const std::string kWordedSystem =
 const std::string kWordedItems =
     "  - p99 latency of latency during 0s to stall <= 200ms  # agreed\n"
     "  - errors of api-1 == 0\n";
-const ScenarioPart kFirstExpectation{ScenarioPart::Type::expectation, "0"};
+const builder::ScenarioPart kFirstExpectation{builder::ScenarioPart::Type::expectation, "0"};
 
-SystemBuilder wordedSystem() { return {scenario_text_as(kWordedSystem + kWordedItems, "worded.yaml"), {}}; }
+builder::SystemBuilder wordedSystem() { return {scenario_text_as(kWordedSystem + kWordedItems, "worded.yaml"), {}}; }
 
 std::string expectationsOf(const EditedText& text) {
   if (!text) return text.error();
@@ -31,9 +31,10 @@ std::string expectationsOf(const EditedText& text) {
 }
 
 TEST_CASE("an expectation in words has a form, and stays in words when it is edited") {
-  const SystemBuilder system = wordedSystem();
-  CHECK(std::ranges::count(partsOf(system.root()), ScenarioPart::Type::expectation, &ScenarioPart::type) == 2);
-  const SettingField bound = formOf(system.root(), kFirstExpectation).fields.at(0);
+  const builder::SystemBuilder system = wordedSystem();
+  CHECK(std::ranges::count(builder::partsOf(system.root()), builder::ScenarioPart::Type::expectation,
+                           &builder::ScenarioPart::type) == 2);
+  const editing::SettingField bound = builder::formOf(system.root(), kFirstExpectation).fields.at(0);
   CHECK(bound.path + " " + bound.value == "at_most 200ms");
   CHECK_THAT(expectationsOf(system.withSetting(kFirstExpectation, {"at_most", "1s"})),
              Catch::Matchers::StartsWith("  - p99 latency of latency during 0s..stall <= 1s  # agreed\n"));
@@ -45,12 +46,13 @@ TEST_CASE("an expectation in words has a form, and stays in words when it is edi
 
 TEST_CASE("an expectation in words follows a renamed group, and goes with what it names") {
   const std::string text = kWordedSystem + kWordedItems;
-  CHECK_THAT(expectationsOf(withGroupRenamed(text, "latency", "user")), Catch::Contains("p99 latency of user during"));
-  CHECK_THAT(expectationsOf(withGroupRenamed(text, "api", "web")), Catch::Contains("errors of web-1 == 0"));
+  CHECK_THAT(expectationsOf(builder::withGroupRenamed(text, "latency", "user")),
+             Catch::Contains("p99 latency of user during"));
+  CHECK_THAT(expectationsOf(builder::withGroupRenamed(text, "api", "web")), Catch::Contains("errors of web-1 == 0"));
   const std::string others = "  # agreed\n  - errors of api-1 == 0\n";
-  CHECK(expectationsOf(withoutFault(text, "stall")) == others);
-  CHECK(expectationsOf(withoutUsesOfGroup(text, "latency")) == others);
+  CHECK(expectationsOf(builder::withoutFault(text, "stall")) == others);
+  CHECK(expectationsOf(builder::withoutUsesOfGroup(text, "latency")) == others);
 }
 
 }  // namespace
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "analysis/moves/overrides.h"
-#include "editing/knob_values.h"
+#include "parts/deployment/deployment_settings.h"
 #include "scenario/document/yaml_nodes.h"
-#include "services/deployment/deployment_settings.h"
+#include "scenario/editing/knob_values.h"
+#include "study/moves/overrides.h"
 #include "support/locations.h"
 #include "support/suite.h"
 
@@ -19,7 +19,7 @@ namespace {
 using TextsByPath = std::map<std::string, std::string>;
 
 ScenarioText manifest_file(const std::string& name) {
-  return read_scenario_text(ORRERY_SOURCE_DIR "/tests/supervisor/data/" + name + ".yaml").value();
+  return read_scenario_text(ORRERY_SOURCE_DIR "/tests/run/supervisor/data/" + name + ".yaml").value();
 }
 
 void add_scalars(TextsByPath& scalars, const std::string& path, const YamlNode& node) {
@@ -80,7 +80,7 @@ TEST_CASE("a random change of a manifest runs like the override, and keeps the o
       if (!wanted) continue;
       INFO("seed " << seed << ": " << whole << "=" << value << " in\n" << file.text);
       const EditedText by_remedy = with_overrides(file, options),
-                       by_form = gui::withSetting(file.text, {}, whole, value);
+                       by_form = editing::withSetting(file.text, {}, whole, value);
       const std::string before = file.text;
       for (const EditedText& edited : {by_form, by_remedy}) {
         REQUIRE((edited ? "" : edited.error()) == "");
@@ -120,7 +120,7 @@ TEST_CASE("a form changes a manifest that a variant sets") {
   const std::string head =
       "system:\n  web: { kind: service, deployment: {} }\nvariants:\n  - id: probed\n    set:\n"
       "      system.web.deployment.livenessProbe: { grpc: { port: 90 }, periodSeconds: ";
-  CHECK(gui::withSetting(head + "5 }\n", "probed", "system.web.deployment.liveness_probe.period", "2s").value() ==
+  CHECK(editing::withSetting(head + "5 }\n", "probed", "system.web.deployment.liveness_probe.period", "2s").value() ==
         head + "2 }\n");
 }
 

@@ -1,4 +1,4 @@
-#include "analysis/moves/overrides.h"
+#include "study/moves/overrides.h"
 
 #include <random>
 
@@ -6,16 +6,16 @@
 #include <fmt/ranges.h>
 #include <catch2/catch.hpp>
 
-#include "analysis/moves/catalogue.h"
-#include "editing/yaml_patch.h"
+#include "base/text/json.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/yaml_patch.h"
 #include "scenario/idle_removal.h"
 #include "scenario/library.h"
+#include "study/moves/catalogue.h"
 #include "support/suite.h"
-#include "text/json.h"
 
 namespace orrery::moves {
 

@@ -1,10 +1,10 @@
 // The moves that add groups. Each system in patterns/ misses its goals until the move is made.
 #include <catch2/catch.hpp>
 
-#include "analysis/moves/catalogue.h"
 #include "run/launch.h"
 #include "run/outcome.h"
 #include "run/run.h"
+#include "study/moves/catalogue.h"
 #include "support/locations.h"
 
 namespace orrery::moves {
@@ -12,7 +12,8 @@ namespace orrery::moves {
 namespace {
 
 Scenario harmed_system(const std::string& name, const Overrides& overrides = {}) {
-  const auto scenario = load_scenario(ORRERY_SOURCE_DIR "/tests/moves/patterns/" + name + ".yaml", {{}, overrides});
+  const auto scenario =
+      load_scenario(ORRERY_SOURCE_DIR "/tests/study/moves/patterns/" + name + ".yaml", {{}, overrides});
   INFO((scenario ? "" : scenario.error().str()));
   REQUIRE(scenario);
   return *scenario;

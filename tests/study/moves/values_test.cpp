@@ -4,10 +4,10 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "analysis/moves/catalogue.h"
-#include "analysis/moves/site.h"
 #include "run/launch.h"
 #include "run/run.h"
+#include "study/moves/catalogue.h"
+#include "study/moves/site.h"
 
 namespace orrery::moves {
 

@@ -1,9 +1,9 @@
-#include "planted/bugs.h"
+#include "study/planted/bugs.h"
 
 #include <utility>
 #include <vector>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "patterns/ambassador/ambassador_mutants.h"
 #include "patterns/cqrs/read_model_mutants.h"
 #include "patterns/event_sourcing/store_mutants.h"
@@ -12,7 +12,7 @@
 #include "patterns/publish_subscribe/delivery_mutants.h"
 #include "patterns/sharding/shard_mutants.h"
 #include "patterns/strangler_fig/mutants.h"
-#include "planted/mutants.h"
+#include "study/planted/mutants.h"
 
 namespace orrery::planted {
 

@@ -6,7 +6,7 @@
 #include <span>
 #include <string_view>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 #include "scenario/scenario.h"
 
 namespace orrery::planted {

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include "planted/measurement.h"
+#include "study/planted/measurement.h"
 
 namespace orrery::planted {
 

@@ -1,4 +1,4 @@
-#include "planted/measurement.h"
+#include "study/planted/measurement.h"
 
 #include <sys/resource.h>
 
@@ -10,9 +10,9 @@
 
 #include <fmt/format.h>
 
-#include "analysis/fuzz/search.h"
 #include "run/launch.h"
 #include "run/run.h"
+#include "study/fuzz/search.h"
 #include "support/locations.h"
 
 namespace orrery::planted {
@@ -79,7 +79,7 @@ tl::expected<std::string, std::string> run_without_bug(const fuzz::Shrunk& examp
 
 tl::expected<Measurement, std::string> measure(const Bug& bug, const Budget& budget) {
   const auto text =
-      read_scenario_text(fmt::format("{}/tests/planted/scenarios/{}.yaml", test::kSourceFolder, bug.scenario));
+      read_scenario_text(fmt::format("{}/tests/study/planted/scenarios/{}.yaml", test::kSourceFolder, bug.scenario));
   if (!text) return tl::unexpected(text.error().str());
 
   const double began = cpu_seconds();

@@ -8,8 +8,8 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/fuzz/shrink.h"
-#include "planted/bugs.h"
+#include "study/fuzz/shrink.h"
+#include "study/planted/bugs.h"
 
 namespace orrery::planted {
 

@@ -8,13 +8,13 @@
 #include <utility>
 #include <vector>
 
-#include "patterns/leader_election/raft.h"
+#include "parts/calls/call_events.h"
+#include "parts/raft/raft.h"
 #include "patterns/sharding/directory.h"
 #include "patterns/sharding/router.h"
 #include "patterns/sharding/shard.h"
 #include "patterns/strangler_fig/facade.h"
-#include "planted/wrapped_node.h"
-#include "services/calls/call_events.h"
+#include "study/planted/wrapped_node.h"
 
 namespace orrery::planted {
 

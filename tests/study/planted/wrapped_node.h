@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/node.h"
+#include "base/core/node.h"
 
 namespace orrery::planted {
 

@@ -13,7 +13,7 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "outcome"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "run/outcome"))
 from mixed_systems import Builder  # noqa: E402
 
 FUZZ_RUNS = 50

@@ -1,4 +1,4 @@
-#include "analysis/weak_points/judgement.h"
+#include "study/weak_points/judgement.h"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "analysis/weak_points/limit_values.h"
+#include "study/weak_points/limit_values.h"
 
 #include <catch2/catch.hpp>
 

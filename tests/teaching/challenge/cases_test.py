@@ -5,7 +5,7 @@ import suite
 import yaml
 from harness import ROOT, ProgramTest
 
-HERE = ROOT / "tests/challenge"
+HERE = ROOT / "tests/teaching/challenge"
 FOLDER = ROOT / "scenarios/challenges"
 
 

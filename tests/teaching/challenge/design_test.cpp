@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "scenario/document/yaml_nodes.h"
 #include "shop.h"
 #include "teaching/challenge/trees.h"
@@ -91,9 +91,9 @@ TEST_CASE("a new part never removes another") {
 
 TEST_CASE("the forms have only what may change") {
   const Design design = after({"circuit-breaker at web -> ads"});
-  const std::vector<gui::SettingField> fields = fields_of(design, design.placed.front());
-  CHECK(std::ranges::count(fields, "system.web.calls.ads.breaker.wait_open", &gui::SettingField::path) == 1);
-  CHECK(std::ranges::count(fields, "system.web.calls.ads.retry", &gui::SettingField::path) == 0);
+  const std::vector<editing::SettingField> fields = fields_of(design, design.placed.front());
+  CHECK(std::ranges::count(fields, "system.web.calls.ads.breaker.wait_open", &editing::SettingField::path) == 1);
+  CHECK(std::ranges::count(fields, "system.web.calls.ads.retry", &editing::SettingField::path) == 0);
   CHECK(open_fields(rules(), design).size() == 1);
   CHECK(open_fields(rules(), after({"cache"})).size() == 2);
 }

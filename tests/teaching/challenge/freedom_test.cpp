@@ -152,14 +152,15 @@ TEST_CASE("a design that leaves out a decision of a move runs without it", "[slo
 }
 
 TEST_CASE("each free value of a stored design has a field in its part's form (sampled)", "[slow]") {
-  for (const auto& file : test::sample(test::files_in(ORRERY_SOURCE_DIR "/tests/challenge/designs"), 4)) {
+  for (const auto& file : test::sample(test::files_in(ORRERY_SOURCE_DIR "/tests/teaching/challenge/designs"), 4)) {
     const Challenge challenge = read_challenge("challenges/" + file.stem().string()).value();
     const Design design = design_of(challenge, file_text(file).value());
     for (const Placed& placed : design.placed) {
-      const std::vector<gui::SettingField> fields = fields_of(design, placed);
+      const std::vector<editing::SettingField> fields = fields_of(design, placed);
       for (const std::string& path : placed.tunable) {
         INFO(path);
-        CHECK(std::ranges::any_of(fields, [&](const gui::SettingField& field) { return overlap(field.path, path); }));
+        CHECK(
+            std::ranges::any_of(fields, [&](const editing::SettingField& field) { return overlap(field.path, path); }));
       }
     }
   }

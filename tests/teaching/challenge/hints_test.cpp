@@ -7,6 +7,8 @@
 #include <fmt/ranges.h>
 #include <catch2/catch.hpp>
 
+#include "base/text/ascii.h"
+#include "base/text/words.h"
 #include "scenario/document/yaml_nodes.h"
 #include "screens/editable_design.h"
 #include "screens/editor.h"
@@ -14,8 +16,6 @@
 #include "support/suite.h"
 #include "teaching/exercise/design_proof.h"
 #include "teaching/exercise/grade_design.h"
-#include "text/ascii.h"
-#include "text/words.h"
 
 namespace orrery::challenge::hints {
 
@@ -41,7 +41,7 @@ bool has_words(std::string_view text, std::string_view part) {
 
 const YamlNode& scripts() {
   static const YamlNode all =
-      parse_map(file_text(ORRERY_SOURCE_DIR "/tests/challenge/hints.yaml").value()).value_or(empty_map());
+      parse_map(file_text(ORRERY_SOURCE_DIR "/tests/teaching/challenge/hints.yaml").value()).value_or(empty_map());
   return all;
 }
 

@@ -65,8 +65,8 @@ TEST_CASE("a setting inside a priced part costs that part") {
     CHECK(design.is_allowed());
     CHECK(design.price == one.price);
   }
-  const std::vector<gui::SettingField> fields = open_fields(challenge, design_of(challenge, challenge.start));
-  CHECK(std::ranges::count(fields, one.path, &gui::SettingField::path) == 0);
+  const std::vector<editing::SettingField> fields = open_fields(challenge, design_of(challenge, challenge.start));
+  CHECK(std::ranges::count(fields, one.path, &editing::SettingField::path) == 0);
 }
 
 TEST_CASE("a setting that replaces no priced part needs none") {

@@ -7,13 +7,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "base/text/quoted.h"
+#include "base/text/replace.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "teaching/challenge/trees.h"
-#include "text/quoted.h"
-#include "text/replace.h"
 
 namespace orrery::challenge {
 

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "core/random.h"
-#include "core/time.h"
+#include "base/core/random.h"
+#include "base/core/time.h"
 #include "scenario/document/yaml_tree.h"
 
 namespace orrery::challenge {

@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 HERE = Path(__file__).parent
-FOLDER = Path(__file__).parents[2] / "scenarios/challenges"
+FOLDER = Path(__file__).parents[3] / "scenarios/challenges"
 CHALLENGES = sorted(path for path in FOLDER.glob("*.yaml") if ".solutions" not in path.name)
 # Those that combine patterns take the longest.
 COMBINED = sorted(CHALLENGES, key=lambda path: int(re.search(r"^minutes: (\d+)", path.read_text(), re.M)[1]))[-4:]

@@ -3,9 +3,9 @@
 
 #include <catch2/catch.hpp>
 
+#include "base/text/replace.h"
 #include "teaching/challenge/edits.h"
 #include "teaching/challenge/solutions.h"
-#include "text/replace.h"
 
 namespace orrery::challenge::shop {
 

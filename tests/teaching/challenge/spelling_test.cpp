@@ -21,7 +21,7 @@ Challenge shipped(const std::string& name) {
 }
 
 std::string stored_design(const std::string& name) {
-  return file_text(fmt::format("{}/tests/challenge/designs/{}.yaml", ORRERY_SOURCE_DIR, name)).value();
+  return file_text(fmt::format("{}/tests/teaching/challenge/designs/{}.yaml", ORRERY_SOURCE_DIR, name)).value();
 }
 
 std::string with_one(std::string text, const std::string& from, const std::string& to) {
@@ -74,7 +74,7 @@ TEST_CASE("another spelling of a stored design keeps its parts and its price", "
 // The rebuilt design is what the stages run, so equal runs of it give equal points. ORRERY_SPELLINGS=N draws
 // another set.
 TEST_CASE("random spellings of random designs have equal parts, prices and runs (sampled)", "[slow]") {
-  for (const auto& file : test::sample(test::files_in(ORRERY_SOURCE_DIR "/tests/challenge/designs"), 5)) {
+  for (const auto& file : test::sample(test::files_in(ORRERY_SOURCE_DIR "/tests/teaching/challenge/designs"), 5)) {
     const Challenge challenge = shipped(file.stem());
     RandomStream random(1 + std::strtoul(test::environment_value("ORRERY_SPELLINGS").c_str(), nullptr, 10),
                         challenge.name, "spellings");
@@ -228,7 +228,7 @@ TEST_CASE("a part is found although another part sets one of its values back to 
 
 TEST_CASE("a part is found although a nearer step would shut it out", "[slow]") {
   const Challenge challenge = shipped("parcel-peak");
-  const std::string text = file_text(ORRERY_SOURCE_DIR "/tests/challenge/orders/parcel-peak.yaml").value();
+  const std::string text = file_text(ORRERY_SOURCE_DIR "/tests/teaching/challenge/orders/parcel-peak.yaml").value();
   const Design design = design_of(challenge, text);
   CHECK(problems_text(design).empty());
   CHECK(design.price == 9);

@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 from typing import NamedTuple
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 EXERCISES = ROOT / "scenarios/exercises"
 SOLUTIONS = Path(__file__).resolve().parent / "solutions"
 ENVIRONMENT = {"ORRERY_PYTHON": sys.executable, **os.environ}  # a version manager's `python3` starts slowly
@@ -49,7 +49,7 @@ def stages_of(pattern):
 
 def reference_of(pattern):
     if pattern == "sharded-store":
-        return ROOT / "tests/course_project/solution"
+        return ROOT / "tests/teaching/course_project/solution"
     return SOLUTIONS / f"{pattern.replace('-', '_')}.py"
 
 

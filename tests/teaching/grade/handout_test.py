@@ -85,7 +85,7 @@ stages:
     "task/answers.md": "@\n",
     "task/solution.py": "# @\n",
     "task/skeleton.py": "# Students read this comment.\n",
-    "rush.yaml": (ROOT / "tests/site/course/two/rush.yaml").read_text().replace("\n  The", "\n  ¦The")
+    "rush.yaml": (ROOT / "tests/apps/site/course/two/rush.yaml").read_text().replace("\n  The", "\n  ¦The")
     .replace("\n  too", "\n  ¦too").replace("\n\n  Serve", "\n¦\n  ¦Serve") + "x-answer: @\n",
     "rush.solutions.yaml": "@: [cashier]\n",
     "service.yaml": SERVICE,

@@ -6,7 +6,7 @@ import suite
 from harness import ROOT, ProgramTest
 from report_page import ReportPage, plain
 
-RELEASED_SITE = json.loads((ROOT / "tests/site/released.d752f762.json").read_text())
+RELEASED_SITE = json.loads((ROOT / "tests/apps/site/released.d752f762.json").read_text())
 QUESTION = "queues.html/34-jv5rf8-0"
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import suite
 from harness import ProgramTest
 
-MANUAL = Path(__file__).resolve().parents[2] / "docs/teach/course.md"
+MANUAL = Path(__file__).resolve().parents[3] / "docs/teach/course.md"
 HEAD = """lesson: 1
 title: Test
 runs:

@@ -1,12 +1,12 @@
-#include "commands/batch/batch_interruption.h"
+#include "apps/cli/batch/batch_interruption.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "commands/batch/batch_text.h"
-#include "commands/gate/batch_gate.h"
-#include "input/input_report.h"
+#include "apps/cli/batch/batch_text.h"
+#include "apps/cli/gate/batch_gate.h"
+#include "base/input/input_report.h"
 
 namespace orrery::cli {
 

@@ -1,9 +1,9 @@
 // What a batch reports after Ctrl-C or SIGTERM. Each function prints the partial result and writes the JUnit report.
 #pragma once
 
-#include "commands/batch/command_batch.h"
-#include "experiment/analysis/summary.h"
-#include "experiment/tuning/standings.h"
+#include "apps/cli/batch/command_batch.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/tuning/standings.h"
 
 namespace orrery::cli {
 

@@ -1,10 +1,10 @@
-#include "commands/batch/batch_merge.h"
+#include "apps/cli/batch/batch_merge.h"
 
 #include <set>
 
 #include <fmt/format.h>
 
-#include "experiment/batch.h"
+#include "study/experiment/batch.h"
 
 namespace orrery::cli {
 

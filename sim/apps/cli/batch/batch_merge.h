@@ -1,8 +1,8 @@
 // `orrery batch --merge`.
 #pragma once
 
-#include "commands/batch/command_batch.h"
-#include "experiment/storage/store.h"
+#include "apps/cli/batch/command_batch.h"
+#include "study/experiment/storage/store.h"
 
 namespace orrery::cli {
 

@@ -1,12 +1,12 @@
-#include "commands/batch/batch_question.h"
+#include "apps/cli/batch/batch_question.h"
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "experiment/planning/experiment_file.h"
-#include "experiment/report/report.h"
-#include "kit/program_binding.h"
+#include "base/core/value_text.h"
+#include "parts/kit/program_binding.h"
 #include "scenario/loader.h"
+#include "study/experiment/planning/experiment_file.h"
+#include "study/experiment/report/report.h"
 
 namespace orrery::cli {
 

@@ -5,8 +5,8 @@
 
 #include <tl/expected.hpp>
 
-#include "commands/batch/command_batch.h"
-#include "experiment/planning/plan.h"
+#include "apps/cli/batch/command_batch.h"
+#include "study/experiment/planning/plan.h"
 
 namespace orrery::cli {
 

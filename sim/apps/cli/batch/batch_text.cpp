@@ -1,19 +1,19 @@
-#include "commands/batch/batch_text.h"
+#include "apps/cli/batch/batch_text.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "commands/batch/batch_tuning_text.h"
-#include "commands/common/console.h"
-#include "commands/explain/screen.h"
-#include "experiment/analysis/capacity.h"
-#include "experiment/analysis/effect_tables.h"
-#include "experiment/analysis/wording/phrases.h"
-#include "experiment/report/report.h"
+#include "apps/cli/batch/batch_tuning_text.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/explain/screen.h"
+#include "base/text/words.h"
 #include "run/report_end.h"
 #include "run/text_table.h"
-#include "text/words.h"
+#include "study/experiment/analysis/capacity.h"
+#include "study/experiment/analysis/effect_tables.h"
+#include "study/experiment/analysis/wording/phrases.h"
+#include "study/experiment/report/report.h"
 
 namespace orrery::cli {
 

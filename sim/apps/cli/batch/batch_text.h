@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <string>
 
-#include "experiment/analysis/summary.h"
-#include "experiment/experiment.h"
 #include "run/terminal.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::cli {
 

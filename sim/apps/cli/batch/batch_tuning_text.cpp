@@ -1,15 +1,15 @@
-#include "commands/batch/batch_tuning_text.h"
+#include "apps/cli/batch/batch_tuning_text.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
-#include "commands/explain/screen.h"
-#include "experiment/analysis/capacity.h"
-#include "experiment/tuning/tuning_text.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/explain/screen.h"
 #include "run/terminal.h"
 #include "run/text_table.h"
+#include "study/experiment/analysis/capacity.h"
+#include "study/experiment/tuning/tuning_text.h"
 
 namespace orrery::cli {
 

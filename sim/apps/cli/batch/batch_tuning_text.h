@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "experiment/analysis/summary.h"
+#include "study/experiment/analysis/summary.h"
 
 namespace orrery::cli {
 

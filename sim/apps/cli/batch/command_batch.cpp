@@ -1,4 +1,4 @@
-#include "commands/batch/command_batch.h"
+#include "apps/cli/batch/command_batch.h"
 
 #include <unistd.h>
 
@@ -11,28 +11,28 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/batch/batch_interruption.h"
-#include "commands/batch/batch_merge.h"
-#include "commands/batch/batch_question.h"
-#include "commands/batch/batch_text.h"
-#include "commands/common/progress_line.h"
-#include "commands/gate/batch_gate.h"
-#include "experiment/analysis/answer_tables.h"
-#include "experiment/analysis/summary.h"
-#include "experiment/batch.h"
-#include "experiment/planning/plan.h"
-#include "experiment/program_inputs.h"
-#include "experiment/report/report.h"
-#include "experiment/report/report_files.h"
-#include "experiment/search.h"
-#include "experiment/slurm/slurm.h"
-#include "experiment/slurm/slurm_job.h"
-#include "experiment/storage/results_folder.h"
-#include "experiment/tuning/tuner.h"
-#include "experiment/tuning/tuning_tables.h"
-#include "output/interrupt.h"
+#include "apps/cli/batch/batch_interruption.h"
+#include "apps/cli/batch/batch_merge.h"
+#include "apps/cli/batch/batch_question.h"
+#include "apps/cli/batch/batch_text.h"
+#include "apps/cli/common/progress_line.h"
+#include "apps/cli/gate/batch_gate.h"
+#include "base/output/interrupt.h"
 #include "run/launch.h"
 #include "run/metrics.h"
+#include "study/experiment/analysis/answer_tables.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/batch.h"
+#include "study/experiment/planning/plan.h"
+#include "study/experiment/program_inputs.h"
+#include "study/experiment/report/report.h"
+#include "study/experiment/report/report_files.h"
+#include "study/experiment/search.h"
+#include "study/experiment/slurm/slurm.h"
+#include "study/experiment/slurm/slurm_job.h"
+#include "study/experiment/storage/results_folder.h"
+#include "study/experiment/tuning/tuner.h"
+#include "study/experiment/tuning/tuning_tables.h"
 
 namespace orrery::cli {
 

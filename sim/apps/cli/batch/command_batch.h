@@ -1,9 +1,9 @@
 // The declaration of `orrery batch`.
 #pragma once
 
-#include "commands/dispatch/candidates.h"
-#include "commands/dispatch/other_programs.h"
-#include "commands/dispatch/shared_options.h"
+#include "apps/cli/dispatch/candidates.h"
+#include "apps/cli/dispatch/other_programs.h"
+#include "apps/cli/dispatch/shared_options.h"
 
 namespace orrery::cli {
 

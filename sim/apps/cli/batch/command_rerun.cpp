@@ -1,9 +1,9 @@
-#include "commands/batch/command_rerun.h"
+#include "apps/cli/batch/command_rerun.h"
 
 #include <fmt/format.h>
 
-#include "experiment/program_inputs.h"
-#include "experiment/storage/stored_results.h"
+#include "study/experiment/program_inputs.h"
+#include "study/experiment/storage/stored_results.h"
 
 namespace orrery::cli {
 

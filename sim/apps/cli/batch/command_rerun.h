@@ -1,8 +1,8 @@
 // The declaration of `orrery rerun`.
 #pragma once
 
-#include "commands/dispatch/shared_options.h"
-#include "commands/run/command_run.h"
+#include "apps/cli/dispatch/shared_options.h"
+#include "apps/cli/run/command_run.h"
 
 namespace orrery::cli {
 

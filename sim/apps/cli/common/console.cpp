@@ -1,4 +1,4 @@
-#include "commands/common/console.h"
+#include "apps/cli/common/console.h"
 
 #include <sys/ioctl.h>
 #include <unistd.h>
@@ -10,8 +10,8 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "text/json.h"
+#include "base/core/value_text.h"
+#include "base/text/json.h"
 
 namespace orrery::cli {
 

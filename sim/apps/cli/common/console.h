@@ -9,7 +9,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "commands/common/exit_code.h"
+#include "apps/cli/common/exit_code.h"
 #include "run/terminal.h"
 
 namespace orrery::cli {

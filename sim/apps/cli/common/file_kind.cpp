@@ -1,4 +1,4 @@
-#include "commands/common/file_kind.h"
+#include "apps/cli/common/file_kind.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -7,17 +7,17 @@
 
 #include <fmt/format.h>
 
-#include "experiment/catalog.h"
-#include "import/catalog.h"
-#include "run_file/format.h"
+#include "base/text/shell_word.h"
+#include "base/text/text_encoding.h"
+#include "bridges/trace_import/catalog.h"
+#include "run/run_file/format.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_tree.h"
 #include "scenario/library.h"
+#include "study/experiment/catalog.h"
 #include "teaching/exercise/catalog.h"
 #include "teaching/lesson/catalog.h"
-#include "text/shell_word.h"
-#include "text/text_encoding.h"
 
 namespace orrery::cli {
 
@@ -64,7 +64,7 @@ FileKind kind_of_file(const std::string& name) {
   if (head.starts_with("SQLite format 3")) return kind_of_database(head);
   if (name.ends_with(".py")) return FileKind::program;
   if (name.ends_with(experiment::kFileEnding)) return FileKind::experiment;
-  if (tracing::is_trace_file(name)) return FileKind::traces;
+  if (trace_import::is_trace_file(name)) return FileKind::traces;
   const std::string text = read_text_file(name).value_or("");
   if (has_top_key(text, "orrery")) return FileKind::scenario;
   if (has_top_key(text, "orrery-course")) return FileKind::course_file;
@@ -88,7 +88,7 @@ FileKind kind_of(const std::string& name) {
   if (name.empty() || name == "-" || fs::is_other(name, ignored)) return FileKind::unknown;
   // A name of the library comes before a folder.
   if (find_scenario(name)) return FileKind::scenario;
-  if (tracing::trace_file_path(name) != name) return FileKind::traces;
+  if (trace_import::trace_file_path(name) != name) return FileKind::traces;
   if (!experiment::find_experiment(name).empty()) return FileKind::experiment;
   if (fs::exists(fs::path(name) / experiment::kResultsFile, ignored)) return FileKind::results;
   // A bare name such as "sharding" is also a pattern's.

@@ -1,4 +1,4 @@
-#include "commands/common/loading.h"
+#include "apps/cli/common/loading.h"
 
 #include <iostream>
 

@@ -1,8 +1,8 @@
-#include "commands/common/manual_files.h"
+#include "apps/cli/common/manual_files.h"
 
 #include <system_error>
 
-#include "input/installation.h"
+#include "base/input/installation.h"
 
 namespace orrery::cli {
 

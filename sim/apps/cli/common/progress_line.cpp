@@ -1,4 +1,4 @@
-#include "commands/common/progress_line.h"
+#include "apps/cli/common/progress_line.h"
 
 #include <unistd.h>
 
@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
-#include "core/check.h"
+#include "apps/cli/common/console.h"
+#include "base/core/check.h"
 
 namespace orrery::cli {
 

@@ -7,7 +7,7 @@
 #include <functional>
 #include <string>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 
 namespace orrery::cli {
 

@@ -1,13 +1,13 @@
-#include "commands/describe/catalog.h"
+#include "apps/cli/describe/catalog.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
-#include "experiment/catalog.h"
+#include "apps/cli/common/console.h"
 #include "run/terminal.h"
 #include "scenario/library.h"
+#include "study/experiment/catalog.h"
 
 namespace orrery::cli {
 

@@ -1,13 +1,13 @@
-// Prints catalog entries (reference/catalog.h) and other named things as two-column tables.
+// Prints catalog entries (scenario/reference/catalog.h) and other named things as two-column tables.
 #pragma once
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "commands/common/console.h"
-#include "reference/catalog.h"
-#include "reference/products.h"
+#include "apps/cli/common/console.h"
+#include "scenario/reference/catalog.h"
+#include "scenario/reference/products.h"
 
 namespace orrery::cli {
 

@@ -1,25 +1,25 @@
-#include "commands/describe/command_describe.h"
+#include "apps/cli/describe/command_describe.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "commands/common/file_kind.h"
-#include "commands/common/loading.h"
-#include "commands/describe/catalog.h"
-#include "commands/describe/command_list.h"
-#include "commands/describe/describe_entry.h"
-#include "commands/describe/describe_scenario.h"
-#include "commands/documents/documents.h"
-#include "commands/help/manual.h"
-#include "core/value_text.h"
-#include "experiment/catalog.h"
-#include "reference/lookup.h"
-#include "reference/search.h"
-#include "reference/words.h"
+#include "apps/cli/common/file_kind.h"
+#include "apps/cli/common/loading.h"
+#include "apps/cli/describe/catalog.h"
+#include "apps/cli/describe/command_list.h"
+#include "apps/cli/describe/describe_entry.h"
+#include "apps/cli/describe/describe_scenario.h"
+#include "apps/cli/documents/documents.h"
+#include "apps/cli/help/manual.h"
+#include "base/core/value_text.h"
 #include "run/terminal.h"
 #include "scenario/library.h"
 #include "scenario/migration/old_names.h"
+#include "scenario/reference/lookup.h"
+#include "scenario/reference/search.h"
+#include "scenario/reference/words.h"
+#include "study/experiment/catalog.h"
 #include "teaching/lesson/catalog.h"
 
 namespace orrery::cli {

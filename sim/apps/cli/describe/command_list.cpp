@@ -1,4 +1,4 @@
-#include "commands/describe/command_list.h"
+#include "apps/cli/describe/command_list.h"
 
 #include <algorithm>
 #include <array>
@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/describe/catalog.h"
-#include "commands/documents/documents.h"
-#include "core/value_text.h"
-#include "reference/search.h"
-#include "reference/starters.h"
+#include "apps/cli/describe/catalog.h"
+#include "apps/cli/documents/documents.h"
+#include "base/core/value_text.h"
 #include "scenario/library.h"
+#include "scenario/reference/search.h"
+#include "scenario/reference/starters.h"
 #include "teaching/lesson/catalog.h"
 
 namespace orrery::cli {

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "commands/dispatch/shared_options.h"
+#include "apps/cli/dispatch/shared_options.h"
 
 namespace orrery::cli {
 

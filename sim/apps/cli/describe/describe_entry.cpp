@@ -1,19 +1,19 @@
-#include "commands/describe/describe_entry.h"
+#include "apps/cli/describe/describe_entry.h"
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
-#include "commands/describe/catalog.h"
-#include "commands/describe/describe_language.h"
-#include "core/statistic.h"
-#include "faults/fault_example.h"
-#include "faults/heal.h"
-#include "kit/promises.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/describe/catalog.h"
+#include "apps/cli/describe/describe_language.h"
+#include "base/core/statistic.h"
+#include "engine/faults/fault_example.h"
+#include "engine/faults/heal.h"
+#include "parts/kit/promises.h"
 #include "patterns/registry.h"
-#include "reference/help_text.h"
-#include "reference/lookup.h"
-#include "reference/preset_tables.h"
-#include "run_file/format.h"
+#include "run/run_file/format.h"
+#include "scenario/reference/help_text.h"
+#include "scenario/reference/lookup.h"
+#include "scenario/reference/preset_tables.h"
 
 namespace orrery::cli {
 

@@ -1,7 +1,7 @@
 // The page that `orrery describe` prints for one entry of the catalog.
 #pragma once
 
-#include "reference/entry.h"
+#include "scenario/reference/entry.h"
 
 namespace orrery::cli {
 

@@ -1,15 +1,15 @@
-#include "commands/describe/describe_language.h"
+#include "apps/cli/describe/describe_language.h"
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
-#include "commands/describe/catalog.h"
-#include "core/value_text.h"
-#include "faults/nemesis.h"
-#include "reference/help_text.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/describe/catalog.h"
+#include "base/core/value_text.h"
+#include "engine/faults/nemesis.h"
+#include "parts/calls/products.h"
 #include "run/terminal.h"
 #include "scenario/language/short_forms.h"
-#include "services/calls/products.h"
+#include "scenario/reference/help_text.h"
 
 namespace orrery::cli {
 

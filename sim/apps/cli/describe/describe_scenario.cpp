@@ -1,19 +1,19 @@
-#include "commands/describe/describe_scenario.h"
+#include "apps/cli/describe/describe_scenario.h"
 
 #include <variant>
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
-#include "commands/describe/catalog.h"
-#include "commands/describe/describe_language.h"
-#include "core/value_text.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/describe/catalog.h"
+#include "apps/cli/describe/describe_language.h"
+#include "base/core/value_text.h"
+#include "parts/calls/call_stack.h"
+#include "parts/deployment/autoscale_settings.h"
+#include "parts/deployment/deployment_settings.h"
 #include "patterns/presets.h"
 #include "run/terminal.h"
 #include "scenario/faults/fault_plan.h"
-#include "services/calls/call_stack.h"
-#include "services/deployment/autoscale_settings.h"
-#include "services/deployment/deployment_settings.h"
 
 namespace orrery::cli {
 

@@ -1,15 +1,15 @@
-#include "commands/dispatch/candidates.h"
+#include "apps/cli/dispatch/candidates.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "commands/common/loading.h"
-#include "core/form.h"
-#include "experiment/catalog.h"
+#include "apps/cli/common/loading.h"
+#include "base/core/form.h"
+#include "parts/calls/policies.h"
 #include "run/invariants.h"
 #include "scenario/library.h"
-#include "services/calls/policies.h"
+#include "study/experiment/catalog.h"
 #include "teaching/exercise/catalog.h"
 #include "teaching/lesson/catalog.h"
 

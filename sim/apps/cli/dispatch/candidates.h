@@ -1,7 +1,7 @@
 // What completion offers for the values that several commands take. Each function is a Complete (command.h).
 #pragma once
 
-#include "commands/dispatch/command.h"
+#include "apps/cli/dispatch/command.h"
 
 namespace orrery::cli {
 

@@ -1,14 +1,14 @@
-#include "commands/dispatch/command.h"
+#include "apps/cli/dispatch/command.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
 #include "scenario/diagnostics.h"
-#include "text/words.h"
 
 namespace orrery::cli {
 

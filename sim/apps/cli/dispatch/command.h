@@ -1,5 +1,5 @@
 // The declaration of a command: its options, the files that it reads and writes, and its progress. Parsing, help,
-// completion, the reference and the protection of files derive from it. commands/table.h lists all declarations.
+// completion, the reference and the protection of files derive from it. apps/cli/table.h lists all declarations.
 #pragma once
 
 #include <cstdint>
@@ -10,9 +10,9 @@
 #include <string_view>
 #include <vector>
 
-#include "commands/common/console.h"
-#include "commands/common/exit_code.h"
-#include "commands/common/file_kind.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/common/exit_code.h"
+#include "apps/cli/common/file_kind.h"
 
 namespace orrery::cli {
 
@@ -25,8 +25,8 @@ enum class Writes : std::uint8_t {
   picture,   // it is replaced, unless it is of a kind that Orrery reads
   report,    // JUnit XML: like a picture, but an earlier report is withdrawn before anything else happens
   new_file,  // it is replaced only if it is empty
-  run_file,  // it is replaced only if it is a run file (run_file/target_file.h)
-  folder,    // Orrery chooses the names, and replaces only its own unedited files (output/output_folder.h)
+  run_file,  // it is replaced only if it is a run file (run/run_file/target_file.h)
+  folder,    // Orrery chooses the names, and replaces only its own unedited files (base/output/output_folder.h)
 };
 
 enum class Arity : std::uint8_t {

@@ -1,4 +1,4 @@
-#include "commands/dispatch/file_rules.h"
+#include "apps/cli/dispatch/file_rules.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -7,16 +7,16 @@
 
 #include <fmt/format.h>
 
-#include "commands/dispatch/named_output.h"
-#include "input/input_files.h"
-#include "input/platform_profiles.h"
-#include "input/platform_text.h"
-#include "kit/program_binding.h"
-#include "output/interrupt.h"
-#include "output/junit.h"
-#include "output/output_folder.h"
-#include "text/file_reads.h"
-#include "text/text_encoding.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "base/input/input_files.h"
+#include "base/input/platform_profiles.h"
+#include "base/input/platform_text.h"
+#include "base/output/interrupt.h"
+#include "base/output/junit.h"
+#include "base/output/output_folder.h"
+#include "base/text/file_reads.h"
+#include "base/text/text_encoding.h"
+#include "parts/kit/program_binding.h"
 
 namespace orrery::cli {
 

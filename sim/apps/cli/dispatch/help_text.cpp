@@ -1,4 +1,4 @@
-#include "commands/dispatch/help_text.h"
+#include "apps/cli/dispatch/help_text.h"
 
 #include <sstream>
 

@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "commands/dispatch/command.h"
+#include "apps/cli/dispatch/command.h"
 
 namespace orrery::cli {
 

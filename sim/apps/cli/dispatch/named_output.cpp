@@ -1,9 +1,9 @@
-#include "commands/dispatch/named_output.h"
+#include "apps/cli/dispatch/named_output.h"
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
-#include "commands/dispatch/standard_streams.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/dispatch/standard_streams.h"
 
 namespace orrery::cli {
 

@@ -8,7 +8,7 @@
 
 #include <tl/expected.hpp>
 
-#include "output/output_file.h"
+#include "base/output/output_file.h"
 
 namespace orrery::cli {
 

@@ -1,4 +1,4 @@
-#include "commands/dispatch/other_programs.h"
+#include "apps/cli/dispatch/other_programs.h"
 
 #include <unistd.h>
 
@@ -11,8 +11,8 @@
 
 #include <fmt/format.h>
 
-#include "commands/dispatch/named_output.h"
-#include "input/installation.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "base/input/installation.h"
 
 namespace orrery::cli {
 

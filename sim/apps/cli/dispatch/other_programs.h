@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <string>
 
-#include "commands/dispatch/command.h"
-#include "core/check.h"
+#include "apps/cli/dispatch/command.h"
+#include "base/core/check.h"
 
 namespace orrery::cli {
 

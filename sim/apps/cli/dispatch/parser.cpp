@@ -1,4 +1,4 @@
-#include "commands/dispatch/parser.h"
+#include "apps/cli/dispatch/parser.h"
 
 #include <algorithm>
 #include <cctype>
@@ -8,10 +8,10 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include "commands/dispatch/file_rules.h"
-#include "commands/dispatch/help_text.h"
-#include "core/value_text.h"
-#include "kit/program_binding.h"
+#include "apps/cli/dispatch/file_rules.h"
+#include "apps/cli/dispatch/help_text.h"
+#include "base/core/value_text.h"
+#include "parts/kit/program_binding.h"
 #include "scenario/diagnostics.h"
 
 namespace orrery::cli {

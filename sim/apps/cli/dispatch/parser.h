@@ -6,7 +6,7 @@
 
 #include <tl/expected.hpp>
 
-#include "commands/dispatch/command.h"
+#include "apps/cli/dispatch/command.h"
 
 namespace orrery::cli {
 

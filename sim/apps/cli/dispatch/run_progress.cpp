@@ -1,4 +1,4 @@
-#include "commands/dispatch/run_progress.h"
+#include "apps/cli/dispatch/run_progress.h"
 
 #include <unistd.h>
 
@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "commands/common/progress_line.h"
+#include "apps/cli/common/progress_line.h"
+#include "base/text/words.h"
 #include "run/child_process.h"
-#include "text/words.h"
 
 namespace orrery::cli {
 

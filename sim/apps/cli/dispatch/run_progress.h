@@ -1,7 +1,7 @@
 // The progress of any command that waits for runs in child processes.
 #pragma once
 
-#include "commands/dispatch/command.h"
+#include "apps/cli/dispatch/command.h"
 
 namespace orrery::cli {
 

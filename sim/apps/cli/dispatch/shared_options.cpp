@@ -1,4 +1,4 @@
-#include "commands/dispatch/shared_options.h"
+#include "apps/cli/dispatch/shared_options.h"
 
 #include <charconv>
 #include <limits>
@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "commands/dispatch/candidates.h"
-#include "core/value_text.h"
-#include "experiment/seeds.h"
+#include "apps/cli/dispatch/candidates.h"
+#include "base/core/value_text.h"
+#include "study/experiment/seeds.h"
 
 namespace orrery::cli {
 

@@ -1,4 +1,4 @@
-#include "commands/dispatch/standard_streams.h"
+#include "apps/cli/dispatch/standard_streams.h"
 
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -12,7 +12,7 @@
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
+#include "apps/cli/common/console.h"
 
 namespace orrery::cli {
 

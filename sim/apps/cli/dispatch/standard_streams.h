@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "commands/common/exit_code.h"
+#include "apps/cli/common/exit_code.h"
 
 namespace orrery::cli {
 

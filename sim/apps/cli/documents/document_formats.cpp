@@ -1,5 +1,5 @@
-#include "commands/documents/documents.h"
-#include "core/check.h"
+#include "apps/cli/documents/documents.h"
+#include "base/core/check.h"
 #include "teaching/course/course_file.h"
 #include "teaching/exercise/exercise.h"
 #include "teaching/lesson/format.h"

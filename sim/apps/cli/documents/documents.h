@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "commands/dispatch/other_programs.h"
-#include "commands/validate/validation.h"
+#include "apps/cli/dispatch/other_programs.h"
+#include "apps/cli/validate/validation.h"
 #include "scenario/language/language.h"
 
 namespace orrery::cli {

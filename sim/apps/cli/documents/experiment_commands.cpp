@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "commands/batch/batch_text.h"
-#include "commands/documents/documents.h"
-#include "experiment/planning/experiment_file.h"
-#include "experiment/planning/plan.h"
+#include "apps/cli/batch/batch_text.h"
+#include "apps/cli/documents/documents.h"
 #include "run/terminal.h"
+#include "study/experiment/planning/experiment_file.h"
+#include "study/experiment/planning/plan.h"
 
 namespace orrery::cli {
 

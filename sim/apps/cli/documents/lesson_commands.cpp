@@ -1,10 +1,10 @@
-#include "commands/documents/lesson_commands.h"
+#include "apps/cli/documents/lesson_commands.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "commands/describe/catalog.h"
-#include "core/value_text.h"
+#include "apps/cli/describe/catalog.h"
+#include "base/core/value_text.h"
 #include "teaching/lesson/prepare.h"
 
 namespace orrery::cli {

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "commands/documents/documents.h"
-#include "experiment/seeds.h"
-#include "output/temporary.h"
+#include "apps/cli/documents/documents.h"
+#include "base/output/temporary.h"
 #include "scenario/diagnostics.h"
+#include "study/experiment/seeds.h"
 #include "teaching/lesson/catalog.h"
 #include "teaching/lesson/lesson.h"
 

@@ -1,16 +1,16 @@
-#include "commands/exercise/class_reporter.h"
+#include "apps/cli/exercise/class_reporter.h"
 
 #include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
 
-#include "commands/exercise/lesson_memory.h"
-#include "input/input_report.h"
-#include "output/digest.h"
-#include "output/interrupt.h"
+#include "apps/cli/exercise/lesson_memory.h"
+#include "base/input/input_report.h"
+#include "base/output/digest.h"
+#include "base/output/interrupt.h"
+#include "base/text/safe_text.h"
 #include "teaching/class_report/page.h"
-#include "text/safe_text.h"
 
 namespace orrery::cli {
 

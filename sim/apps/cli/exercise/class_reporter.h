@@ -8,9 +8,9 @@
 
 #include <tl/expected.hpp>
 
-#include "commands/exercise/command_grade.h"
-#include "commands/exercise/course_questions.h"
-#include "commands/exercise/example_runs.h"
+#include "apps/cli/exercise/command_grade.h"
+#include "apps/cli/exercise/course_questions.h"
+#include "apps/cli/exercise/example_runs.h"
 #include "teaching/class_report/answer_tally.h"
 #include "teaching/exercise/grade_folder.h"
 

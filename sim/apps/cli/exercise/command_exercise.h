@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "commands/dispatch/shared_options.h"
+#include "apps/cli/dispatch/shared_options.h"
 #include "teaching/exercise/catalog.h"
 
 namespace orrery::cli {

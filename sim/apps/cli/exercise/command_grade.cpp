@@ -1,4 +1,4 @@
-#include "commands/exercise/command_grade.h"
+#include "apps/cli/exercise/command_grade.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -8,19 +8,19 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/common/console.h"
-#include "commands/exercise/class_reporter.h"
-#include "experiment/report/report.h"
-#include "input/installation.h"
-#include "output/interrupt.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/exercise/class_reporter.h"
+#include "base/input/installation.h"
+#include "base/output/interrupt.h"
+#include "base/text/safe_text.h"
 #include "run/launch.h"
+#include "study/experiment/report/report.h"
 #include "teaching/exercise/design_file.h"
 #include "teaching/exercise/grade_design.h"
 #include "teaching/exercise/grade_folder.h"
 #include "teaching/exercise/grade_report.h"
 #include "teaching/exercise/platform_files.h"
 #include "teaching/exercise/revision.h"
-#include "text/safe_text.h"
 
 namespace orrery::cli {
 

@@ -1,10 +1,10 @@
 // The declaration of `orrery grade`.
 #pragma once
 
-#include "commands/dispatch/named_output.h"
-#include "commands/dispatch/other_programs.h"
-#include "commands/dispatch/shared_options.h"
-#include "commands/exercise/command_exercise.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "apps/cli/dispatch/other_programs.h"
+#include "apps/cli/dispatch/shared_options.h"
+#include "apps/cli/exercise/command_exercise.h"
 
 namespace orrery::cli {
 

@@ -1,13 +1,13 @@
-#include "commands/exercise/course_questions.h"
+#include "apps/cli/exercise/course_questions.h"
 
 #include <algorithm>
 #include <filesystem>
 
 #include <fmt/format.h>
 
-#include "commands/documents/lesson_commands.h"
-#include "commands/export/course_names.h"
-#include "output/digest.h"
+#include "apps/cli/documents/lesson_commands.h"
+#include "apps/cli/export/course_names.h"
+#include "base/output/digest.h"
 #include "scenario/library.h"
 #include "teaching/course/course_file.h"
 

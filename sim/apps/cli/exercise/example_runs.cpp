@@ -1,19 +1,19 @@
-#include "commands/exercise/example_runs.h"
+#include "apps/cli/exercise/example_runs.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "commands/inspect/run_queries.h"
-#include "export/run_html.h"
-#include "output/digest.h"
-#include "output/temporary.h"
-#include "program/hidden_text.h"
+#include "apps/cli/inspect/run_queries.h"
+#include "base/output/digest.h"
+#include "base/output/temporary.h"
+#include "parts/program/hidden_text.h"
 #include "run/launch.h"
-#include "run_file/writer.h"
+#include "run/run_file/writer.h"
 #include "teaching/challenge/stage.h"
 #include "teaching/exercise/grade_record.h"
 #include "teaching/exercise/revision.h"
+#include "view/page/run_html.h"
 
 namespace orrery::cli {
 

@@ -5,14 +5,15 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/common/console.h"
-#include "commands/describe/catalog.h"
-#include "commands/dispatch/named_output.h"
-#include "commands/documents/documents.h"
-#include "commands/exercise/command_exercise.h"
-#include "experiment/report/report.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/describe/catalog.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "apps/cli/documents/documents.h"
+#include "apps/cli/exercise/command_exercise.h"
+#include "base/text/json.h"
 #include "run/launch.h"
 #include "scenario/document/text_file.h"
+#include "study/experiment/report/report.h"
 #include "teaching/exercise/comments.h"
 #include "teaching/exercise/design_proof.h"
 #include "teaching/exercise/design_task.h"
@@ -20,7 +21,6 @@
 #include "teaching/exercise/gradescope.h"
 #include "teaching/exercise/hand_out.h"
 #include "teaching/exercise/revision.h"
-#include "text/json.h"
 
 namespace orrery::cli {
 

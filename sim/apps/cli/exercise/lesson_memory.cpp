@@ -1,13 +1,13 @@
-#include "commands/exercise/lesson_memory.h"
+#include "apps/cli/exercise/lesson_memory.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <nlohmann/json.hpp>
 
-#include "commands/dispatch/named_output.h"
-#include "text/json.h"
-#include "text/safe_text.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "base/text/json.h"
+#include "base/text/safe_text.h"
 
 namespace orrery::cli {
 

@@ -1,4 +1,4 @@
-#include "commands/explain/command_explain.h"
+#include "apps/cli/explain/command_explain.h"
 
 #include <cstdio>
 
@@ -6,21 +6,21 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "analysis/explain/explain.h"
-#include "commands/common/loading.h"
-#include "commands/common/progress_line.h"
-#include "commands/dispatch/named_output.h"
-#include "commands/explain/explain_apply.h"
-#include "commands/explain/explain_text.h"
-#include "commands/explain/limits_view.h"
-#include "commands/explain/live_text.h"
-#include "export/changed_policies.h"
-#include "kit/program_binding.h"
-#include "output/interrupt.h"
-#include "output/output_file.h"
+#include "apps/cli/common/loading.h"
+#include "apps/cli/common/progress_line.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "apps/cli/explain/explain_apply.h"
+#include "apps/cli/explain/explain_text.h"
+#include "apps/cli/explain/limits_view.h"
+#include "apps/cli/explain/live_text.h"
+#include "base/output/interrupt.h"
+#include "base/output/output_file.h"
+#include "base/text/json.h"
+#include "base/text/shell_word.h"
+#include "bridges/export/changed_policies.h"
+#include "parts/kit/program_binding.h"
 #include "run/programs.h"
-#include "text/json.h"
-#include "text/shell_word.h"
+#include "study/explain/explain.h"
 
 namespace orrery::cli {
 

@@ -1,12 +1,12 @@
-#include "commands/explain/explain_apply.h"
+#include "apps/cli/explain/explain_apply.h"
 
 #include <filesystem>
 
 #include <fmt/format.h>
 
-#include "commands/dispatch/named_output.h"
-#include "editing/yaml_patch.h"
+#include "apps/cli/dispatch/named_output.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/yaml_patch.h"
 #include "scenario/input_names.h"
 #include "teaching/exercise/command_output.h"
 

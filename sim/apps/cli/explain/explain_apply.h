@@ -5,7 +5,7 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/moves/overrides.h"
+#include "study/moves/overrides.h"
 
 namespace orrery::cli {
 

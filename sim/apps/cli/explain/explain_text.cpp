@@ -1,5 +1,5 @@
 // The report is cut into passages. They are admitted in the order of their importance, as long as the text fits.
-#include "commands/explain/explain_text.h"
+#include "apps/cli/explain/explain_text.h"
 
 #include <algorithm>
 #include <optional>
@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "text/words.h"
+#include "base/text/words.h"
 
 namespace orrery::cli {
 

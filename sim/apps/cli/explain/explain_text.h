@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "analysis/explain/explain.h"
 #include "run/terminal.h"
+#include "study/explain/explain.h"
 
 namespace orrery::cli {
 

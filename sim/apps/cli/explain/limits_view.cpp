@@ -1,4 +1,4 @@
-#include "commands/explain/limits_view.h"
+#include "apps/cli/explain/limits_view.h"
 
 #include <algorithm>
 #include <array>
@@ -6,12 +6,12 @@
 
 #include <fmt/ranges.h>
 
-#include "analysis/explain/limits.h"
-#include "core/check.h"
-#include "core/value_text.h"
-#include "experiment/report/svg.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
 #include "run/text_table.h"
-#include "text/words.h"
+#include "study/experiment/report/svg.h"
+#include "study/explain/limits.h"
 
 namespace orrery::cli {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "commands/explain/explain_text.h"
+#include "apps/cli/explain/explain_text.h"
 
 namespace orrery::cli {
 

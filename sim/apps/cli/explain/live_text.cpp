@@ -1,4 +1,4 @@
-#include "commands/explain/live_text.h"
+#include "apps/cli/explain/live_text.h"
 
 #include <sys/ioctl.h>
 #include <unistd.h>
@@ -7,7 +7,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "commands/common/console.h"
+#include "apps/cli/common/console.h"
 
 namespace orrery::cli {
 

@@ -1,9 +1,9 @@
-#include "commands/explain/screen.h"
+#include "apps/cli/explain/screen.h"
 
 #include <algorithm>
 
-#include "text/words.h"
-#include "text/wrapped_text.h"
+#include "base/text/words.h"
+#include "base/text/wrapped_text.h"
 
 namespace orrery::cli {
 

@@ -1,18 +1,18 @@
-#include "commands/export/command_export.h"
+#include "apps/cli/export/command_export.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "commands/common/loading.h"
-#include "commands/dispatch/named_output.h"
-#include "commands/export/exports.h"
-#include "core/value_text.h"
-#include "experiment/seeds.h"
-#include "export/catalog.h"
-#include "export/exported_calls.h"
-#include "kit/program_binding.h"
-#include "text/words.h"
+#include "apps/cli/common/loading.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "apps/cli/export/exports.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
+#include "bridges/export/catalog.h"
+#include "bridges/export/exported_calls.h"
+#include "parts/kit/program_binding.h"
+#include "study/experiment/seeds.h"
 
 namespace orrery::cli {
 

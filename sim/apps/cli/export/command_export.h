@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "commands/dispatch/shared_options.h"
-#include "export/catalog.h"
+#include "apps/cli/dispatch/shared_options.h"
+#include "bridges/export/catalog.h"
 #include "teaching/lesson/catalog.h"
 
 namespace orrery::cli {
@@ -16,10 +16,11 @@ struct ExportOptions {
   std::string scenario;
   std::string variant;
   std::vector<std::string> set;
-  std::string call;          // CALLER.TARGET
-  std::string to;            // one of settings_formats() (export/call_settings.h) or kRunFormats (export/catalog.h)
-  std::string since, until;  // of a run file: the part that is exported
-  std::string output;        // a file; empty: standard output
+  std::string call;  // CALLER.TARGET
+  std::string
+      to;  // one of settings_formats() (bridges/export/call_settings.h) or kRunFormats (bridges/export/catalog.h)
+  std::string since, until;                 // of a run file: the part that is exported
+  std::string output;                       // a file; empty: standard output
   std::vector<std::string> more_runs = {};  // further run files for one page
   bool all_events = false;                  // the page omits no event, whatever its size
   bool all_variants = false;                // the page also holds the other variants of the run's scenario

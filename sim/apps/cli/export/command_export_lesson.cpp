@@ -6,17 +6,17 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/common/console.h"
-#include "commands/dispatch/named_output.h"
-#include "commands/documents/lesson_commands.h"
-#include "commands/export/exports.h"
-#include "commands/inspect/run_queries.h"
-#include "core/value_text.h"
-#include "export/lesson/lesson_gift.h"
-#include "export/lesson/lesson_page.h"
-#include "output/output_folder.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "apps/cli/documents/lesson_commands.h"
+#include "apps/cli/export/exports.h"
+#include "apps/cli/inspect/run_queries.h"
+#include "base/core/value_text.h"
+#include "base/output/output_folder.h"
+#include "base/text/words.h"
+#include "bridges/export/lesson_gift.h"
 #include "teaching/lesson/prepare.h"
-#include "text/words.h"
+#include "teaching/page/lesson_page.h"
 
 namespace orrery::cli {
 

@@ -3,16 +3,16 @@
 
 #include <fmt/format.h>
 
-#include "commands/dispatch/named_output.h"
-#include "commands/export/exports.h"
-#include "commands/export/variant_runs.h"
-#include "commands/inspect/run_queries.h"
-#include "core/value_text.h"
-#include "export/run_html.h"
-#include "export/run_svg.h"
-#include "kit/program_binding.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "apps/cli/export/exports.h"
+#include "apps/cli/export/variant_runs.h"
+#include "apps/cli/inspect/run_queries.h"
+#include "base/core/value_text.h"
+#include "bridges/export/run_svg.h"
+#include "parts/kit/program_binding.h"
 #include "scenario/diagnostics.h"
 #include "scenario/loader.h"
+#include "view/page/run_html.h"
 
 namespace orrery::cli {
 

@@ -4,18 +4,18 @@
 
 #include <fmt/format.h>
 
-#include "commands/common/loading.h"
-#include "commands/dispatch/named_output.h"
-#include "commands/export/exports.h"
-#include "commands/export/variant_runs.h"
-#include "commands/inspect/run_queries.h"
-#include "core/value_text.h"
-#include "export/traces/otlp.h"
-#include "input/timestamp_text.h"
+#include "apps/cli/common/loading.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "apps/cli/export/exports.h"
+#include "apps/cli/export/variant_runs.h"
+#include "apps/cli/inspect/run_queries.h"
+#include "base/core/value_text.h"
+#include "base/input/timestamp_text.h"
+#include "bridges/export/traces/otlp.h"
 #include "run/launch.h"
 #include "run/programs.h"
-#include "run_file/closing.h"
-#include "run_file/versions.h"
+#include "run/run_file/closing.h"
+#include "run/run_file/versions.h"
 
 namespace orrery::cli {
 namespace {

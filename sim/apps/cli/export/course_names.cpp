@@ -1,4 +1,4 @@
-#include "commands/export/course_names.h"
+#include "apps/cli/export/course_names.h"
 
 #include <algorithm>
 #include <optional>
@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "output/digest.h"
+#include "base/output/digest.h"
+#include "base/text/slug.h"
 #include "scenario/library.h"
-#include "text/slug.h"
 
 namespace orrery::cli {
 

@@ -11,33 +11,33 @@
 #include <boost/archive/iterators/base64_from_binary.hpp>
 #include <boost/archive/iterators/transform_width.hpp>
 
-#include "commands/common/console.h"
-#include "commands/documents/lesson_commands.h"
-#include "commands/export/course_names.h"
-#include "commands/export/exports.h"
-#include "commands/inspect/run_queries.h"
-#include "editing/branch_scenario.h"
-#include "experiment/inputs.h"
-#include "export/lesson/lesson_page.h"
-#include "export/lesson/page_parts.h"
-#include "export/page/tables.h"
-#include "input/input_report.h"
-#include "input/installation.h"
-#include "kit/program_binding.h"
-#include "output/digest.h"
-#include "output/output_folder.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/documents/lesson_commands.h"
+#include "apps/cli/export/course_names.h"
+#include "apps/cli/export/exports.h"
+#include "apps/cli/inspect/run_queries.h"
+#include "base/input/input_report.h"
+#include "base/input/installation.h"
+#include "base/output/digest.h"
+#include "base/output/output_folder.h"
+#include "base/text/json.h"
+#include "parts/kit/program_binding.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/library.h"
 #include "scenario/migration/stored_names.h"
+#include "study/experiment/inputs.h"
 #include "teaching/challenge/solutions.h"
 #include "teaching/course/catalog.h"
 #include "teaching/course/course_file.h"
 #include "teaching/exercise/hand_out.h"
 #include "teaching/exercise/revision.h"
 #include "teaching/exercise/student_copies.h"
-#include "text/json.h"
+#include "teaching/page/lesson_page.h"
+#include "teaching/page/page_parts.h"
+#include "view/actions/branch_scenario.h"
+#include "view/page/tables.h"
 
 namespace orrery::cli {
 
@@ -77,7 +77,7 @@ std::string base64_of(const std::string& bytes) {
       .append((3 - bytes.size() % 3) % 3, '=');
 }
 
-// The checks that version 0.5.0 stored have a checksum of this layout (web/page/released_checks.js).
+// The checks that version 0.5.0 stored have a checksum of this layout (apps/web/page/released_checks.js).
 std::string in_standard_layout(const std::string& yaml) { return document_yaml(parse_map(yaml).value_or(empty_map())); }
 
 // On one line.
@@ -327,7 +327,7 @@ class Content {
     for (const lesson::Run& run : prepared.lesson.runs) {
       const run_file::RunFile file = required(run_file::RunFile::open(fs::path(prepared.folder) / run.file));
       const std::string text =
-          exercise::scenario_for_students(file.head().path, required(gui::scenarioOfBranch(file.head())));
+          exercise::scenario_for_students(file.head().path, required(view::scenarioOfBranch(file.head())));
       site["runs"].push_back({{"scenario", files.add_scenario(file.head().path, text, names)},
                               {"variant", file.head().variant},
                               {"run", file.fingerprint()},

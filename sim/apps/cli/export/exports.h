@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "commands/export/command_export.h"
+#include "apps/cli/export/command_export.h"
 
 namespace orrery::cli {
 

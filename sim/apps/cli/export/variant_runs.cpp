@@ -1,14 +1,14 @@
-#include "commands/export/variant_runs.h"
+#include "apps/cli/export/variant_runs.h"
 
 #include <csignal>
 
 #include <fmt/format.h>
 
-#include "commands/common/loading.h"
+#include "apps/cli/common/loading.h"
 #include "run/launch.h"
 #include "run/programs.h"
 #include "run/run.h"
-#include "run_file/writer.h"
+#include "run/run_file/writer.h"
 
 namespace orrery::cli {
 

@@ -5,10 +5,10 @@
 
 #include <tl/expected.hpp>
 
-#include "commands/export/command_export.h"
-#include "experiment/inputs.h"
+#include "apps/cli/export/command_export.h"
 #include "run/launch.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
+#include "study/experiment/inputs.h"
 
 namespace orrery::cli {
 

@@ -1,4 +1,4 @@
-#include "commands/fuzz/command_fuzz.h"
+#include "apps/cli/fuzz/command_fuzz.h"
 
 #include <algorithm>
 #include <chrono>
@@ -10,22 +10,22 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/fuzz/parts.h"
-#include "commands/common/loading.h"
-#include "commands/fuzz/command_shrink.h"
-#include "commands/fuzz/fuzz_output.h"
-#include "core/value_text.h"
-#include "experiment/inputs.h"
-#include "experiment/report/report.h"
-#include "experiment/storage/stored_levels.h"
-#include "kit/program_binding.h"
-#include "output/digest.h"
-#include "output/interrupt.h"
+#include "apps/cli/common/loading.h"
+#include "apps/cli/fuzz/command_shrink.h"
+#include "apps/cli/fuzz/fuzz_output.h"
+#include "base/core/value_text.h"
+#include "base/output/digest.h"
+#include "base/output/interrupt.h"
+#include "parts/kit/program_binding.h"
 #include "run/invariants.h"
 #include "run/launch.h"
 #include "run/programs.h"
 #include "run/run.h"
 #include "scenario/migration/old_names.h"
+#include "study/experiment/inputs.h"
+#include "study/experiment/report/report.h"
+#include "study/experiment/storage/stored_levels.h"
+#include "study/fuzz/parts.h"
 
 namespace orrery::cli {
 

@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "analysis/fuzz/catalog.h"
-#include "commands/dispatch/shared_options.h"
-#include "core/value_text.h"
-#include "experiment/seeds.h"
+#include "apps/cli/dispatch/shared_options.h"
+#include "base/core/value_text.h"
+#include "study/experiment/seeds.h"
+#include "study/fuzz/catalog.h"
 
 namespace orrery::cli {
 

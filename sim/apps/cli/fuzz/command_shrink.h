@@ -1,9 +1,9 @@
 // The declaration of `orrery shrink`.
 #pragma once
 
-#include "commands/dispatch/candidates.h"
-#include "commands/dispatch/shared_options.h"
-#include "commands/fuzz/command_fuzz.h"
+#include "apps/cli/dispatch/candidates.h"
+#include "apps/cli/dispatch/shared_options.h"
+#include "apps/cli/fuzz/command_fuzz.h"
 
 namespace orrery::cli {
 

@@ -1,4 +1,4 @@
-#include "commands/fuzz/fuzz_output.h"
+#include "apps/cli/fuzz/fuzz_output.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "analysis/fuzz/example_file.h"
-#include "experiment/report/report.h"
-#include "kit/program_binding.h"
-#include "output/interrupt.h"
-#include "text/json.h"
+#include "base/output/interrupt.h"
+#include "base/text/json.h"
+#include "parts/kit/program_binding.h"
+#include "study/experiment/report/report.h"
+#include "study/fuzz/example_file.h"
 
 namespace orrery::cli {
 

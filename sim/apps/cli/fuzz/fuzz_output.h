@@ -11,10 +11,10 @@
 
 #include <tl/expected.hpp>
 
-#include "analysis/fuzz/report.h"
-#include "commands/common/progress_line.h"
-#include "commands/dispatch/named_output.h"
-#include "commands/fuzz/command_fuzz.h"
+#include "apps/cli/common/progress_line.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "apps/cli/fuzz/command_fuzz.h"
+#include "study/fuzz/report.h"
 
 namespace orrery::cli {
 

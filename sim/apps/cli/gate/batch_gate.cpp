@@ -1,17 +1,17 @@
-#include "commands/gate/batch_gate.h"
+#include "apps/cli/gate/batch_gate.h"
 
 #include <algorithm>
 #include <numeric>
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
-#include "commands/dispatch/named_output.h"
-#include "commands/gate/checks.h"
-#include "experiment/analysis/capacity.h"
-#include "experiment/program_inputs.h"
-#include "experiment/tuning/tuning_text.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "apps/cli/gate/checks.h"
 #include "run/report_end.h"
+#include "study/experiment/analysis/capacity.h"
+#include "study/experiment/program_inputs.h"
+#include "study/experiment/tuning/tuning_text.h"
 
 namespace orrery::cli {
 

@@ -6,8 +6,8 @@
 
 #include <tl/expected.hpp>
 
-#include "commands/batch/command_batch.h"
-#include "experiment/analysis/summary.h"
+#include "apps/cli/batch/command_batch.h"
+#include "study/experiment/analysis/summary.h"
 
 namespace orrery::cli {
 

@@ -1,15 +1,15 @@
-#include "commands/gate/checks.h"
+#include "apps/cli/gate/checks.h"
 
 #include <cstdio>
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
-#include "commands/dispatch/file_rules.h"
-#include "commands/dispatch/named_output.h"
-#include "output/interrupt.h"
-#include "output/junit.h"
-#include "text/text_encoding.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/dispatch/file_rules.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "base/output/interrupt.h"
+#include "base/output/junit.h"
+#include "base/text/text_encoding.h"
 
 namespace orrery::cli {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "commands/common/exit_code.h"
+#include "apps/cli/common/exit_code.h"
 #include "run/harm_tally.h"
 
 namespace orrery::cli {

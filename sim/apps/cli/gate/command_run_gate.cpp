@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/common/file_kind.h"
-#include "commands/gate/file_runs.h"
-#include "commands/run/command_run.h"
-#include "commands/run/seed_runs.h"
-#include "core/check.h"
-#include "output/interrupt.h"
+#include "apps/cli/common/file_kind.h"
+#include "apps/cli/gate/file_runs.h"
+#include "apps/cli/run/command_run.h"
+#include "apps/cli/run/seed_runs.h"
+#include "base/core/check.h"
+#include "base/output/interrupt.h"
 
 namespace orrery::cli {
 

@@ -1,16 +1,16 @@
-#include "commands/gate/file_runs.h"
+#include "apps/cli/gate/file_runs.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/run/seed_runs.h"
-#include "input/input_report.h"
+#include "apps/cli/run/seed_runs.h"
+#include "base/input/input_report.h"
+#include "base/text/safe_text.h"
 #include "run/badge.h"
 #include "run/comparisons.h"
 #include "run/report_end.h"
-#include "text/safe_text.h"
 
 namespace orrery::cli {
 

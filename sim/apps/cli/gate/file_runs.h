@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "commands/gate/run_checks.h"
-#include "experiment/seeds.h"
+#include "apps/cli/gate/run_checks.h"
 #include "run/harm_tally.h"
+#include "study/experiment/seeds.h"
 
 namespace orrery::cli {
 

@@ -1,8 +1,8 @@
-#include "commands/gate/run_checks.h"
+#include "apps/cli/gate/run_checks.h"
 
 #include <fmt/format.h>
 
-#include "input/input_report.h"
+#include "base/input/input_report.h"
 
 namespace orrery::cli {
 

@@ -7,9 +7,9 @@
 #include <tuple>
 #include <vector>
 
-#include "commands/gate/checks.h"
-#include "commands/gate/run_measures.h"
-#include "commands/run/run_plan.h"
+#include "apps/cli/gate/checks.h"
+#include "apps/cli/gate/run_measures.h"
+#include "apps/cli/run/run_plan.h"
 #include "run/checks.h"
 
 namespace orrery::cli {

@@ -1,13 +1,13 @@
-#include "commands/gate/run_measures.h"
+#include "apps/cli/gate/run_measures.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "experiment/planning/measures.h"
+#include "base/core/value_text.h"
 #include "run/text_table.h"
+#include "study/experiment/planning/measures.h"
 
 namespace orrery::cli {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "commands/run/run_plan.h"
+#include "apps/cli/run/run_plan.h"
 
 namespace orrery::cli {
 

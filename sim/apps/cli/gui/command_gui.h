@@ -3,9 +3,9 @@
 
 #include <filesystem>
 
-#include "commands/dispatch/other_programs.h"
-#include "commands/dispatch/shared_options.h"
-#include "input/installation.h"
+#include "apps/cli/dispatch/other_programs.h"
+#include "apps/cli/dispatch/shared_options.h"
+#include "base/input/installation.h"
 
 namespace orrery::cli {
 

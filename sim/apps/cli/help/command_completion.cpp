@@ -1,10 +1,10 @@
-#include "commands/help/command_completion.h"
+#include "apps/cli/help/command_completion.h"
 
 #include <algorithm>
 
-#include "commands/dispatch/candidates.h"
-#include "commands/dispatch/help_text.h"
-#include "commands/help/command_help.h"
+#include "apps/cli/dispatch/candidates.h"
+#include "apps/cli/dispatch/help_text.h"
+#include "apps/cli/help/command_help.h"
 
 namespace orrery::cli {
 

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "commands/dispatch/shared_options.h"
+#include "apps/cli/dispatch/shared_options.h"
 
 namespace orrery::cli {
 

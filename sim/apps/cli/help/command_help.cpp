@@ -1,15 +1,15 @@
-#include "commands/help/command_help.h"
+#include "apps/cli/help/command_help.h"
 
 #include <algorithm>
 #include <sstream>
 
 #include <fmt/format.h>
 
-#include "commands/command_line.h"
-#include "commands/dispatch/help_text.h"
-#include "commands/help/manual.h"
-#include "commands/table.h"
-#include "text/words.h"
+#include "apps/cli/command_line.h"
+#include "apps/cli/dispatch/help_text.h"
+#include "apps/cli/help/manual.h"
+#include "apps/cli/table.h"
+#include "base/text/words.h"
 
 namespace orrery::cli {
 

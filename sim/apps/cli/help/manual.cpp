@@ -1,4 +1,4 @@
-#include "commands/help/manual.h"
+#include "apps/cli/help/manual.h"
 
 #include <fcntl.h>
 #include <spawn.h>
@@ -13,8 +13,8 @@
 
 #include <fmt/format.h>
 
-#include "commands/common/console.h"
-#include "commands/common/manual_files.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/common/manual_files.h"
 
 namespace orrery::cli {
 

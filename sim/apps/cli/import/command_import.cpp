@@ -1,4 +1,4 @@
-#include "commands/import/command_import.h"
+#include "apps/cli/import/command_import.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,13 +6,13 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/common/progress_line.h"
-#include "commands/dispatch/named_output.h"
-#include "import/import.h"
+#include "apps/cli/common/progress_line.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "base/text/json.h"
+#include "base/text/shell_word.h"
+#include "base/text/words.h"
+#include "bridges/trace_import/import.h"
 #include "run/text_table.h"
-#include "text/json.h"
-#include "text/shell_word.h"
-#include "text/words.h"
 
 namespace orrery::cli {
 
@@ -34,28 +34,28 @@ std::string fit_table(TableRows rows, const Paint& paint) {
   return text;
 }
 
-std::string import_text(const tracing::ImportReport& report, const ImportOptions& options) {
+std::string import_text(const trace_import::ImportReport& report, const ImportOptions& options) {
   constexpr std::size_t kHeadingColumns = 11;
   const Paint paint(wants_color(options.color));
   const auto line = [](std::string_view text, std::size_t indent = 0) {
     return hanging(text, indent, {page().width, true}) + "\n";
   };
-  TableRows operations{tracing::fit_columns()}, calls{tracing::call_columns()};
-  for (const tracing::OperationFit& operation : report.operations) operations.push_back(fit_cells(operation));
-  for (const tracing::CallFit& call : report.calls) calls.push_back(call_cells(call));
+  TableRows operations{trace_import::fit_columns()}, calls{trace_import::call_columns()};
+  for (const trace_import::OperationFit& operation : report.operations) operations.push_back(fit_cells(operation));
+  for (const trace_import::CallFit& call : report.calls) calls.push_back(call_cells(call));
   const bool differs = structure_differs(report);
   std::string text = differs ? line(paint.verdict(Verdict::failed, "✗") + " " + structure_sentence(report)) + "\n" : "";
-  text += line(report.summary) + line(tracing::kFitLegend) + "\n";
+  text += line(report.summary) + line(trace_import::kFitLegend) + "\n";
   if (!report.calls.empty()) text += fit_table(std::move(calls), paint) + "\n";
   text += fit_table(std::move(operations), paint) + "\n";
   if (!report.calls.empty() && !differs) text += line(structure_sentence(report));
   text += line(fit_sentence(report)) + "\n";
-  for (const tracing::ImportNote& note : report.notes)
+  for (const trace_import::ImportNote& note : report.notes)
     for (const std::string& item : note.items) {
       text += paint.bold(padded(&item == &note.items.front() ? note.heading : "", kHeadingColumns));
       text += line(item, kHeadingColumns);
     }
-  if (std::ranges::count(report.tallies, std::string_view("hidden_words"), &tracing::Tally::key) > 0)
+  if (std::ranges::count(report.tallies, std::string_view("hidden_words"), &trace_import::Tally::key) > 0)
     text += "\nTo keep the hidden words, add --keep-names.\n";
   if (options.output.empty())
     return text + fmt::format("\nNothing was written. To keep the draft, add -o {}\n", shell_word(report.file_name));
@@ -67,7 +67,7 @@ std::string import_text(const tracing::ImportReport& report, const ImportOptions
 // A large import tells each tenth of its work, also in a log. A pipe has no known size, so its spans count too.
 class ImportMilestones {
  public:
-  bool passes_one(const tracing::ImportProgress& now) {
+  bool passes_one(const trace_import::ImportProgress& now) {
     constexpr std::int64_t kSpansPerMilestone = 100'000;
     by_spans_ = std::max(by_spans_, now.spans / kSpansPerMilestone);
     const std::int64_t reached = by_spans_ + static_cast<std::int64_t>(10 * now.share);
@@ -83,8 +83,8 @@ class ImportMilestones {
 ExitCode import_command(const ImportOptions& options) {
   ProgressLine progress(options.progress);
   ImportMilestones milestones;
-  const auto words = options.keeps_names ? tracing::UnknownWords::kept : tracing::UnknownWords::hidden;
-  const auto report = tracing::import_traces(options.traces, words, [&](const tracing::ImportProgress& now) {
+  const auto words = options.keeps_names ? trace_import::UnknownWords::kept : trace_import::UnknownWords::hidden;
+  const auto report = trace_import::import_traces(options.traces, words, [&](const trace_import::ImportProgress& now) {
     if (milestones.passes_one(now)) progress.skip_pause();
     progress.tell([&](double) {
       return options.progress ? dump_json({{"text", now.text}, {"share", now.share}})

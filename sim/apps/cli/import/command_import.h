@@ -1,8 +1,8 @@
 // The declaration of `orrery import`.
 #pragma once
 
-#include "commands/dispatch/named_output.h"
-#include "commands/dispatch/shared_options.h"
+#include "apps/cli/dispatch/named_output.h"
+#include "apps/cli/dispatch/shared_options.h"
 
 namespace orrery::cli {
 

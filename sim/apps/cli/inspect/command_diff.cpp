@@ -1,15 +1,15 @@
-#include "commands/inspect/command_diff.h"
+#include "apps/cli/inspect/command_diff.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/inspect/run_queries.h"
+#include "apps/cli/inspect/run_queries.h"
 #include "patterns/registry.h"
 #include "run/metrics.h"
-#include "run_file/causes.h"
-#include "run_file/diff.h"
+#include "run/run_file/causes.h"
+#include "run/run_file/diff.h"
 
 namespace orrery::cli {
 

@@ -1,14 +1,14 @@
-#include "commands/inspect/command_log.h"
+#include "apps/cli/inspect/command_log.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "commands/inspect/run_queries.h"
-#include "core/value_text.h"
+#include "apps/cli/inspect/run_queries.h"
+#include "base/core/value_text.h"
 #include "run/programs.h"
-#include "run_file/event_json.h"
-#include "run_file/format.h"
+#include "run/run_file/event_json.h"
+#include "run/run_file/format.h"
 #include "scenario/diagnostics.h"
 #include "scenario/migration/old_names.h"
 

@@ -1,4 +1,4 @@
-#include "commands/inspect/command_state.h"
+#include "apps/cli/inspect/command_state.h"
 
 #include <algorithm>
 #include <vector>
@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/inspect/run_queries.h"
-#include "core/parameters.h"
+#include "apps/cli/inspect/run_queries.h"
+#include "base/core/parameters.h"
+#include "base/text/json.h"
+#include "run/run_file/frame.h"
+#include "run/run_file/instances.h"
 #include "run/state_text.h"
-#include "run_file/frame.h"
-#include "run_file/instances.h"
-#include "text/json.h"
 
 namespace orrery::cli {
 

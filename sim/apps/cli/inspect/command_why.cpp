@@ -1,9 +1,9 @@
-#include "commands/inspect/command_why.h"
+#include "apps/cli/inspect/command_why.h"
 
 #include <nlohmann/json.hpp>
 
-#include "commands/inspect/run_queries.h"
-#include "run_file/causes.h"
+#include "apps/cli/inspect/run_queries.h"
+#include "run/run_file/causes.h"
 
 namespace orrery::cli {
 

@@ -1,4 +1,4 @@
-#include "commands/inspect/run_queries.h"
+#include "apps/cli/inspect/run_queries.h"
 
 #include <algorithm>
 #include <charconv>
@@ -6,14 +6,14 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/common/console.h"
-#include "core/value_text.h"
-#include "run_file/damage.h"
-#include "run_file/event_json.h"
-#include "run_file/sqlite.h"
+#include "apps/cli/common/console.h"
+#include "base/core/value_text.h"
+#include "base/text/json.h"
+#include "run/run_file/damage.h"
+#include "run/run_file/event_json.h"
+#include "run/run_file/sqlite.h"
 #include "scenario/diagnostics.h"
 #include "scenario/migration/old_names.h"
-#include "text/json.h"
 
 namespace orrery::cli {
 

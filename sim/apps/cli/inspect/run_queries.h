@@ -9,10 +9,10 @@
 #include <nlohmann/json_fwd.hpp>
 #include <tl/expected.hpp>
 
-#include "commands/common/exit_code.h"
+#include "apps/cli/common/exit_code.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/run_file.h"
 #include "run/terminal.h"
-#include "run_file/event_text.h"
-#include "run_file/run_file.h"
 
 namespace orrery::cli {
 

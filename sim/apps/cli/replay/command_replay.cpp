@@ -1,4 +1,4 @@
-#include "commands/replay/command_replay.h"
+#include "apps/cli/replay/command_replay.h"
 
 #include <algorithm>
 #include <limits>
@@ -10,14 +10,14 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/inspect/run_queries.h"
-#include "core/value_text.h"
-#include "experiment/report/report.h"
-#include "export/stored_events.h"
+#include "apps/cli/inspect/run_queries.h"
+#include "base/core/value_text.h"
+#include "base/text/json.h"
+#include "base/text/quoted.h"
 #include "patterns/event_sourcing/time_travel.h"
+#include "run/run_file/stored_events.h"
 #include "run/text_table.h"
-#include "text/json.h"
-#include "text/quoted.h"
+#include "study/experiment/report/report.h"
 
 namespace orrery::cli {
 

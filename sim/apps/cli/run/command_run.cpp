@@ -1,4 +1,4 @@
-#include "commands/run/command_run.h"
+#include "apps/cli/run/command_run.h"
 
 #include <algorithm>
 #include <csignal>
@@ -11,15 +11,16 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/common/loading.h"
-#include "commands/common/progress_line.h"
-#include "commands/run/run_mark.h"
-#include "commands/run/run_plan.h"
-#include "commands/run/seed_runs.h"
-#include "core/value_text.h"
-#include "input/installation.h"
-#include "kit/program_binding.h"
-#include "output/interrupt.h"
+#include "apps/cli/common/loading.h"
+#include "apps/cli/common/progress_line.h"
+#include "apps/cli/run/run_mark.h"
+#include "apps/cli/run/run_plan.h"
+#include "apps/cli/run/seed_runs.h"
+#include "base/core/value_text.h"
+#include "base/input/installation.h"
+#include "base/output/interrupt.h"
+#include "base/text/shell_word.h"
+#include "parts/kit/program_binding.h"
 #include "run/badge.h"
 #include "run/comparisons.h"
 #include "run/launch.h"
@@ -28,9 +29,8 @@
 #include "run/report.h"
 #include "run/report_end.h"
 #include "run/run.h"
-#include "run_file/versions.h"
-#include "run_file/writer.h"
-#include "text/shell_word.h"
+#include "run/run_file/versions.h"
+#include "run/run_file/writer.h"
 
 namespace orrery::cli {
 

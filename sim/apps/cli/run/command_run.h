@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "commands/dispatch/shared_options.h"
-#include "core/value_text.h"
+#include "apps/cli/dispatch/shared_options.h"
+#include "base/core/value_text.h"
 
 namespace orrery::cli {
 

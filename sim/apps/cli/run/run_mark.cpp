@@ -1,4 +1,4 @@
-#include "commands/run/run_mark.h"
+#include "apps/cli/run/run_mark.h"
 
 #include <sys/mman.h>
 
@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 namespace orrery::cli {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 #include "run/invariants.h"
 
 namespace orrery::cli {

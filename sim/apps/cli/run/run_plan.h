@@ -8,7 +8,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <tl/expected.hpp>
 
-#include "commands/run/command_run.h"
+#include "apps/cli/run/command_run.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"

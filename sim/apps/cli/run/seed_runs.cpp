@@ -1,4 +1,4 @@
-#include "commands/run/seed_runs.h"
+#include "apps/cli/run/seed_runs.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "input/input_report.h"
-#include "output/interrupt.h"
+#include "base/input/input_report.h"
+#include "base/output/interrupt.h"
 #include "run/badge.h"
 #include "run/comparisons.h"
 #include "run/fingerprint.h"

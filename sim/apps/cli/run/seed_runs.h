@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "commands/run/run_plan.h"
-#include "experiment/seeds.h"
+#include "apps/cli/run/run_plan.h"
 #include "run/run.h"
+#include "study/experiment/seeds.h"
 
 namespace orrery::cli {
 

@@ -1,7 +1,7 @@
-#include "commands/script/script_commands.h"
+#include "apps/cli/script/script_commands.h"
 
-#include "commands/dispatch/other_programs.h"
-#include "input/installation.h"
+#include "apps/cli/dispatch/other_programs.h"
+#include "base/input/installation.h"
 
 namespace orrery::cli {
 

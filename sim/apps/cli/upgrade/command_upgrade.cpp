@@ -1,10 +1,10 @@
-#include "commands/upgrade/command_upgrade.h"
+#include "apps/cli/upgrade/command_upgrade.h"
 
 #include <filesystem>
 
 #include <fmt/format.h>
 
-#include "output/output_file.h"
+#include "base/output/output_file.h"
 #include "scenario/document/text_file.h"
 #include "scenario/migration/migration.h"
 #include "teaching/catalog.h"

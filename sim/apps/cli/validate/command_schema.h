@@ -1,7 +1,7 @@
 // The declaration of `orrery schema`.
 #pragma once
 
-#include "commands/dispatch/shared_options.h"
+#include "apps/cli/dispatch/shared_options.h"
 
 namespace orrery::cli {
 

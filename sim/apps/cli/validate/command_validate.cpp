@@ -1,4 +1,4 @@
-#include "commands/validate/command_validate.h"
+#include "apps/cli/validate/command_validate.h"
 
 #include <algorithm>
 #include <sstream>
@@ -6,21 +6,21 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/common/console.h"
-#include "commands/common/file_kind.h"
-#include "commands/common/loading.h"
-#include "commands/documents/documents.h"
-#include "commands/validate/command_schema.h"
-#include "commands/validate/validation.h"
-#include "core/value_text.h"
-#include "experiment/catalog.h"
-#include "reference/check_terms.h"
+#include "apps/cli/common/console.h"
+#include "apps/cli/common/file_kind.h"
+#include "apps/cli/common/loading.h"
+#include "apps/cli/documents/documents.h"
+#include "apps/cli/validate/command_schema.h"
+#include "apps/cli/validate/validation.h"
+#include "base/core/value_text.h"
+#include "base/text/json.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/checks/knob_check.h"
 #include "scenario/language/schema.h"
+#include "scenario/reference/check_terms.h"
+#include "study/experiment/catalog.h"
 #include "teaching/lesson/catalog.h"
-#include "text/json.h"
 
 namespace orrery::cli {
 

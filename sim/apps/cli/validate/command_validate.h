@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "commands/dispatch/shared_options.h"
+#include "apps/cli/dispatch/shared_options.h"
 #include "teaching/lesson/catalog.h"
 
 namespace orrery::cli {

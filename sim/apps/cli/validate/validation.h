@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "commands/common/exit_code.h"
-#include "input/recognised_input.h"
+#include "apps/cli/common/exit_code.h"
+#include "base/input/recognised_input.h"
 
 namespace orrery::cli {
 

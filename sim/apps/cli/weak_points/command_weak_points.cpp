@@ -1,4 +1,4 @@
-#include "commands/weak_points/command_weak_points.h"
+#include "apps/cli/weak_points/command_weak_points.h"
 
 #include <algorithm>
 
@@ -6,20 +6,20 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "analysis/weak_points/gate.h"
-#include "analysis/weak_points/report_json.h"
-#include "analysis/weak_points/search.h"
-#include "analysis/weak_points/wording.h"
-#include "commands/common/loading.h"
-#include "commands/common/progress_line.h"
-#include "commands/gate/checks.h"
-#include "input/input_report.h"
-#include "kit/program_binding.h"
-#include "output/interrupt.h"
+#include "apps/cli/common/loading.h"
+#include "apps/cli/common/progress_line.h"
+#include "apps/cli/gate/checks.h"
+#include "base/input/input_report.h"
+#include "base/output/interrupt.h"
+#include "base/text/json.h"
+#include "base/text/shell_word.h"
+#include "parts/kit/program_binding.h"
 #include "run/programs.h"
 #include "run/text_table.h"
-#include "text/json.h"
-#include "text/shell_word.h"
+#include "study/weak_points/gate.h"
+#include "study/weak_points/report_json.h"
+#include "study/weak_points/search.h"
+#include "study/weak_points/wording.h"
 
 namespace orrery::cli {
 

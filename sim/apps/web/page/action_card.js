@@ -1,7 +1,7 @@
 // The card that a click on the scene opens: faults, admin commands and Why for a node or a link.
-import { pause } from "../../export/player/playback.js";
-import { clamp, element, make, seconds, setText } from "../../export/player/support.js";
-import { explain, runSource, show, view } from "../../export/player/view.js";
+import { pause } from "../../../view/player/playback.js";
+import { clamp, element, make, seconds, setText } from "../../../view/player/support.js";
+import { explain, runSource, show, view } from "../../../view/player/view.js";
 import { button, chooser, dialogOf, messageOf, notify, textField } from "./controls.js";
 import { replaceText } from "./editor.js";
 import { isCurrent, session } from "./session.js";

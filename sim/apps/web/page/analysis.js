@@ -1,7 +1,7 @@
 // The panel Analyse. Its presenter, screens::Analysis, is in the desk engine. The page draws its view and carries out its requests.
-import { pause } from "../../export/player/playback.js";
-import { element } from "../../export/player/support.js";
-import { view } from "../../export/player/view.js";
+import { pause } from "../../../view/player/playback.js";
+import { element } from "../../../view/player/support.js";
+import { view } from "../../../view/player/view.js";
 import { JOBS } from "./analysis_jobs.js";
 import { compareWithRerun } from "./comparison.js";
 import { complain, download, gallery, messageOf, notify, shownTab } from "./controls.js";

@@ -1,5 +1,5 @@
 // Disables the controls around the stage that cannot apply, each with its reason.
-import { element } from "../../export/player/support.js";
+import { element } from "../../../view/player/support.js";
 import { gallery, setReason } from "./controls.js";
 import { session } from "./session.js";
 

@@ -1,8 +1,8 @@
 // The file that holds all of a student's work for a course. It is untrusted input.
-import { isValidEntry, itemOf } from "../../export/player/saved/entries.js";
-import { isSameJson } from "../../export/player/saved/entry_store.js";
+import { isValidEntry, itemOf } from "../../../view/player/saved/entries.js";
+import { isSameJson } from "../../../view/player/saved/entry_store.js";
 
-/** @typedef {import("../../export/player/saved/entries.js").Entry} Entry */
+/** @typedef {import("../../../view/player/saved/entries.js").Entry} Entry */
 /** @typedef {{course: string, title: string, entries: Entry[]}} Backup */
 
 const FORMAT_KEY = "orrery-work";
@@ -40,7 +40,7 @@ export function readBackup(bytes) {
 
 /**
  * Adds the entries to the store, and replaces none of the work in progress.
- * @param {import("../../export/player/saved/store.js").WorkStore} store @param {Entry[]} entries
+ * @param {import("../../../view/player/saved/store.js").WorkStore} store @param {Entry[]} entries
  * @returns {string} what happened, for the student
  */
 export function restoreEntries(store, entries) {

@@ -8,7 +8,7 @@ import { writePyodide } from "./build_pyodide.mjs";
 import { callInstance } from "./call.js";
 
 const [self, moduleFolder, npm, licenceFile, out] = process.argv.slice(1).map(path => resolve(path));
-const here = dirname(self), player = join(here, "../../export/player"), load = createRequire(join(npm, "package.json"));
+const here = dirname(self), player = join(here, "../../../view/player"), load = createRequire(join(npm, "package.json"));
 
 /** @param {string[]} path */
 const read = (...path) => readFileSync(join(...path), "utf8");

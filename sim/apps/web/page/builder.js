@@ -1,7 +1,7 @@
 // The tab Edit: it draws the editor's view, the dots from which connections begin, and a sketch while there is no run.
-import { currentDiagram } from "../../export/player/run_scene.js";
-import { element } from "../../export/player/support.js";
-import { view } from "../../export/player/view.js";
+import { currentDiagram } from "../../../view/player/run_scene.js";
+import { element } from "../../../view/player/support.js";
+import { view } from "../../../view/player/view.js";
 import { button, shownTab, showTab } from "./controls.js";
 import { editorLink, EditorPanel, isEditorBusy, tellEditor } from "./editor_link.js";
 import { makeDraggable } from "./placing.js";

@@ -1,8 +1,8 @@
 // The screen of a challenge. The open document is the student's design, and its run is that of one stage.
-import { pause, seek } from "../../export/player/playback.js";
-import { DESIGN_FILE } from "../../export/player/saved/entries.js";
-import { element, setText } from "../../export/player/support.js";
-import { show, view } from "../../export/player/view.js";
+import { pause, seek } from "../../../view/player/playback.js";
+import { DESIGN_FILE } from "../../../view/player/saved/entries.js";
+import { element, setText } from "../../../view/player/support.js";
+import { show, view } from "../../../view/player/view.js";
 import { DesignCheck } from "./challenge_check.js";
 import { download, gallery, notify, setReason, showTab } from "./controls.js";
 import { courseItem, nextInCourse, store } from "./course.js";

@@ -1,5 +1,5 @@
 // Check for a challenge.
-import { DESIGN_FILE, filesChecksum } from "../../export/player/saved/entries.js";
+import { DESIGN_FILE, filesChecksum } from "../../../view/player/saved/entries.js";
 import { complain } from "./controls.js";
 import { withEngine } from "./engine.js";
 import { bestDesign, markOf } from "./marks.js";

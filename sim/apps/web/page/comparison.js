@@ -1,7 +1,7 @@
 // Compares the run with another: what was changed, the leading figures and one chart. The rest is folded away.
-import { decodeShape } from "../../export/player/data.js";
-import { paintDiagram } from "../../export/player/diagram.js";
-import { element, make } from "../../export/player/support.js";
+import { decodeShape } from "../../../view/player/data.js";
+import { paintDiagram } from "../../../view/player/diagram.js";
+import { element, make } from "../../../view/player/support.js";
 import { chooser, gallery, messageOf, showTab } from "./controls.js";
 import { runAside } from "./engine.js";
 import { listedRuns } from "./run_list.js";
@@ -10,7 +10,7 @@ import { refreshStage, stage } from "./stage.js";
 
 /** @typedef {{label: string, before: string, after: string, trend: string}} FigureChange */
 /**
- * @typedef {object} Comparison as in editing/runs_compared.h
+ * @typedef {object} Comparison as in view/comparison/runs_compared.h
  * @property {string} conclusion
  * @property {string} trend "better", "worse" or empty
  * @property {string[]} mainChanges

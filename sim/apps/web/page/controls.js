@@ -1,6 +1,6 @@
 // The small controls and messages that all parts of the page use.
-import { page } from "../../export/player/data.js";
-import { element, make, setText } from "../../export/player/support.js";
+import { page } from "../../../view/player/data.js";
+import { element, make, setText } from "../../../view/player/support.js";
 
 const NOTICE_MS = 4000;
 let noticeTimer = 0;

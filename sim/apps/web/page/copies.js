@@ -1,6 +1,6 @@
 // A copy is a run that an analysis has opened as a document of its own. All copies share one step of the browser's
 // history, so one step back always leads to the user's document.
-import { view } from "../../export/player/view.js";
+import { view } from "../../../view/player/view.js";
 import { shownTab, showTab } from "./controls.js";
 import { showFirstHarm } from "./first_harm.js";
 import { amendStep, pushStep } from "./history_steps.js";

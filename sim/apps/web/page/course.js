@@ -1,8 +1,8 @@
 // The course of this site, which `orrery export --to site` has written into the page.
-import { itemOf } from "../../export/player/saved/entries.js";
-import { openWorkStore } from "../../export/player/saved/migration.js";
-import { hasSeen, itemToDo, lessonScore, markSeen } from "../../export/player/saved/results.js";
-import { element, make } from "../../export/player/support.js";
+import { itemOf } from "../../../view/player/saved/entries.js";
+import { openWorkStore } from "../../../view/player/saved/migration.js";
+import { hasSeen, itemToDo, lessonScore, markSeen } from "../../../view/player/saved/results.js";
+import { element, make } from "../../../view/player/support.js";
 import { hasPassed, homeworkProgress, markOf } from "./marks.js";
 import { fromBase64 } from "./streams.js";
 
@@ -15,14 +15,14 @@ import { fromBase64 } from "./streams.js";
  * @property {string} extent such as "25 min"; may be empty
  * @property {string} pattern may be empty
  * @property {string} href relative to index.html
- * @property {import("../../export/player/saved/results.js").ScoredQuestion[]} [questions] of a lesson
+ * @property {import("../../../view/player/saved/results.js").ScoredQuestion[]} [questions] of a lesson
  * @property {string} [stagesDigest] of an exercise or a challenge; its prose does not change it
  * @property {string[]} [releasedDigests] what the releases stored for the same stages of a shipped item
  */
 
 /**
  * @typedef {object} Course
- * @property {import("../../export/player/saved/migration.js").CourseIdentity} identity
+ * @property {import("../../../view/player/saved/migration.js").CourseIdentity} identity
  * @property {Record<string, string>} aliases the names of the lecturer's scenarios, by their name in version 0.4.0
  * @property {string} title
  * @property {string} summary

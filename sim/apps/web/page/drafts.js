@@ -1,11 +1,11 @@
 // Edited scenarios. Each has its own entry, so opening or editing one never replaces another.
 import { yamlLanguage } from "@codemirror/lang-yaml";
-import { randomName } from "../../export/player/saved/entry_store.js";
+import { randomName } from "../../../view/player/saved/entry_store.js";
 import { gallery, notify } from "./controls.js";
 import { store } from "./course.js";
 
-/** @typedef {import("../../export/player/saved/entries.js").Work["draft"]} DraftWork */
-/** @typedef {{name: string, value: import("../../export/player/saved/entries.js").Saved["draft"]}} Draft */
+/** @typedef {import("../../../view/player/saved/entries.js").Work["draft"]} DraftWork */
+/** @typedef {{name: string, value: import("../../../view/player/saved/entries.js").Saved["draft"]}} Draft */
 
 /** @param {string} name @returns {Draft | undefined} */
 export function storedDraft(name) {

@@ -7,7 +7,7 @@ import { EditorState, StateField, Transaction } from "@codemirror/state";
 import { Decoration, EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
-import { clamp, element } from "../../export/player/support.js";
+import { clamp, element } from "../../../view/player/support.js";
 import { replaceControls } from "./control_lists.js";
 import { button, setReason } from "./controls.js";
 import { deskEngine } from "./engine.js";

@@ -1,6 +1,6 @@
 // The link to the editor's presenter, screens::Editor, which is in the desk engine. Edit and the challenges share it.
-import { element, make } from "../../export/player/support.js";
-import { view } from "../../export/player/view.js";
+import { element, make } from "../../../view/player/support.js";
+import { view } from "../../../view/player/view.js";
 import { complain } from "./controls.js";
 import { replaceText } from "./editor.js";
 import { deskEngine } from "./engine.js";

@@ -1,5 +1,5 @@
 // The Workers that run the simulator. The page itself never computes, so it cannot freeze.
-import { clamp, element } from "../../export/player/support.js";
+import { clamp, element } from "../../../view/player/support.js";
 import { courseFiles } from "./course.js";
 import { fromBase64, gunzipStream } from "./streams.js";
 import { exerciseOf, Homework } from "./work.js";

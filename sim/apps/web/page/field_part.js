@@ -1,5 +1,5 @@
 // The label and the control of a field in a presenter's view. Each value is reported as soon as it is entered.
-import { make, setText } from "../../export/player/support.js";
+import { make, setText } from "../../../view/player/support.js";
 import { button, chooser } from "./controls.js";
 import { trackCommit } from "./typed_field.js";
 

@@ -1,7 +1,7 @@
 // The run's findings.
-import { seek } from "../../export/player/playback.js";
-import { element, make } from "../../export/player/support.js";
-import { view } from "../../export/player/view.js";
+import { seek } from "../../../view/player/playback.js";
+import { element, make } from "../../../view/player/support.js";
+import { view } from "../../../view/player/view.js";
 import { replaceControls } from "./control_lists.js";
 import { button } from "./controls.js";
 import { followRequest } from "./request.js";

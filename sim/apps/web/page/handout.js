@@ -1,5 +1,5 @@
 // What a student reads beside the editor: the task, the Python API, and the exercise's files.
-import { element, fillTabs, make } from "../../export/player/support.js";
+import { element, fillTabs, make } from "../../../view/player/support.js";
 import { button, download } from "./controls.js";
 import { courseFiles } from "./course.js";
 import { markdownNodes } from "./markdown.js";

@@ -1,5 +1,5 @@
 // The page's steps in the browser's history. Each knows how many steps of this page precede it, so Back can agree with the browser.
-import { element } from "../../export/player/support.js";
+import { element } from "../../../view/player/support.js";
 
 /** @type {number} */
 let depth = history.state?.depth ?? 0;

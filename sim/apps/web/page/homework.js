@@ -1,6 +1,6 @@
 // The page of an exercise: Check, and the result of each stage.
-import { filesChecksum } from "../../export/player/saved/entries.js";
-import { element, make, setText } from "../../export/player/support.js";
+import { filesChecksum } from "../../../view/player/saved/entries.js";
+import { element, make, setText } from "../../../view/player/support.js";
 import { replaceControls } from "./control_lists.js";
 import { button, messageOf, notify } from "./controls.js";
 import { courseItem, nextInCourse, store } from "./course.js";

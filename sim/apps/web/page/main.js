@@ -1,8 +1,8 @@
 // The live page: follows the address, and connects the commands.
-import { forgetColours } from "../../export/player/colours.js";
-import { followRepublishing } from "../../export/player/republished.js";
-import { element, make, setText } from "../../export/player/support.js";
-import { view } from "../../export/player/view.js";
+import { forgetColours } from "../../../view/player/colours.js";
+import { followRepublishing } from "../../../view/player/republished.js";
+import { element, make, setText } from "../../../view/player/support.js";
+import { view } from "../../../view/player/view.js";
 import { openCardAtSelection } from "./action_card.js";
 import "./analysis.js";
 import "./availability.js";

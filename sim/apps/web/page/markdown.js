@@ -1,6 +1,6 @@
 // Markdown as DOM nodes. Only the tokens come from the library, so HTML in a task stays text.
 import { Lexer } from "marked";
-import { make } from "../../export/player/support.js";
+import { make } from "../../../view/player/support.js";
 
 // A task's section on the command line (docs/teach/assignments.md).
 const TERMINAL_SECTION = "In a terminal";

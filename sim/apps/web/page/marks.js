@@ -1,11 +1,11 @@
 // The one rule for the state of an exercise or a challenge. A check counts only for exactly the files that it graded,
 // and for the present stages.
-import { filesChecksum } from "../../export/player/saved/entries.js";
-import { isSameJson } from "../../export/player/saved/entry_store.js";
+import { filesChecksum } from "../../../view/player/saved/entries.js";
+import { isSameJson } from "../../../view/player/saved/entry_store.js";
 import { gallery } from "./controls.js";
 import { store } from "./course.js";
 
-/** @typedef {import("../../export/player/saved/entries.js").SavedCheck} SavedCheck */
+/** @typedef {import("../../../view/player/saved/entries.js").SavedCheck} SavedCheck */
 /** @typedef {import("./course.js").CourseItem} CourseItem */
 /** @typedef {import("./types.js").Files} Files */
 

@@ -1,5 +1,5 @@
 // Draws the parts of a presenter's view (screens/part.h). A part is updated in place while its type and id stay.
-import { make, setText } from "../../export/player/support.js";
+import { make, setText } from "../../../view/player/support.js";
 import { button, setReason } from "./controls.js";
 import { FieldControl } from "./field_part.js";
 import { connectGridKeys, keepOneTabStop } from "./grid_keys.js";

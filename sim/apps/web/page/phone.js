@@ -1,5 +1,5 @@
 // On a phone, one tab at a time shares the screen with the scene.
-import { element, isNarrow } from "../../export/player/support.js";
+import { element, isNarrow } from "../../../view/player/support.js";
 import { showTab } from "./controls.js";
 
 const desk = element("desk"), drawer = element("drawer");

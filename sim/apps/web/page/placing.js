@@ -1,5 +1,5 @@
 // The pointer's part in placing something on a card or a line: drags, and the marks of the places that fit.
-import { element, make } from "../../export/player/support.js";
+import { element, make } from "../../../view/player/support.js";
 import { button } from "./controls.js";
 import { addMark, isSameSpot, moveMarks, overlay, sharesOf, spotAt } from "./spots.js";
 

@@ -1,7 +1,7 @@
 // Beside the scene of an exercise's stage: why the run fails, and what the student's program prints.
-import { pause } from "../../export/player/playback.js";
-import { countUpTo, element, make, seconds, setText } from "../../export/player/support.js";
-import { runSource, show, view } from "../../export/player/view.js";
+import { pause } from "../../../view/player/playback.js";
+import { countUpTo, element, make, seconds, setText } from "../../../view/player/support.js";
+import { runSource, show, view } from "../../../view/player/view.js";
 import { showTab } from "./controls.js";
 import { preparePython } from "./engine.js";
 import { checkedReason, leaveHomework, reasonNode } from "./homework.js";

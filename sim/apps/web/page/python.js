@@ -1,4 +1,4 @@
-// Starts Pyodide beside an instance of the module, whose program nodes then run in it (sim/program/orrery_web.py).
+// Starts Pyodide beside an instance of the module, whose program nodes then run in it (sim/parts/program/orrery_web.py).
 /* global globalThis */
 import { addFiles } from "./module_files.js";
 import { sipHash } from "./sip_hash.js";

@@ -1,5 +1,5 @@
 // The recorded results of the shipped experiments.
-import { make } from "../../export/player/support.js";
+import { make } from "../../../view/player/support.js";
 import { gallery, table } from "./controls.js";
 import { canvasOf } from "./thumbnails.js";
 

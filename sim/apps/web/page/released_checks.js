@@ -1,9 +1,9 @@
 // Version 0.5.0 identified the stages of a check by a checksum of all published files, with their prose.
-import { checksumOf } from "../../export/player/saved/entries.js";
+import { checksumOf } from "../../../view/player/saved/entries.js";
 import { courseFiles, homeworkItem, store } from "./course.js";
 import { toBase64 } from "./streams.js";
 
-/** @typedef {import("../../export/player/saved/entries.js").Entry} Entry */
+/** @typedef {import("../../../view/player/saved/entries.js").Entry} Entry */
 
 const LIBRARY = "/share/orrery/scenarios/";
 

@@ -1,7 +1,7 @@
 // The chart of a single request, below the scene. The run's Worker chooses the request and draws it.
-import { pause } from "../../export/player/playback.js";
-import { element, make, setText } from "../../export/player/support.js";
-import { showEvent, view } from "../../export/player/view.js";
+import { pause } from "../../../view/player/playback.js";
+import { element, make, setText } from "../../../view/player/support.js";
+import { showEvent, view } from "../../../view/player/view.js";
 import { button, notify } from "./controls.js";
 import { refreshStage, stage } from "./stage.js";
 

@@ -1,5 +1,5 @@
 // The drop-down "Run". The list is the presenter screens::RunList in the desk engine, which names its entries.
-import { element, setText } from "../../export/player/support.js";
+import { element, setText } from "../../../view/player/support.js";
 import { replaceControls } from "./control_lists.js";
 import { button } from "./controls.js";
 import { showRunOf } from "./copies.js";

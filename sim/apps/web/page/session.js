@@ -1,9 +1,9 @@
 // The open document and its run. Each edit is stored as a draft and runs again. Looking at another run stores nothing.
-import { page } from "../../export/player/data.js";
-import { pause, togglePlay } from "../../export/player/playback.js";
-import { DESIGN_FILE } from "../../export/player/saved/entries.js";
-import { element, setText } from "../../export/player/support.js";
-import { runSource, view } from "../../export/player/view.js";
+import { page } from "../../../view/player/data.js";
+import { pause, togglePlay } from "../../../view/player/playback.js";
+import { DESIGN_FILE } from "../../../view/player/saved/entries.js";
+import { element, setText } from "../../../view/player/support.js";
+import { runSource, view } from "../../../view/player/view.js";
 import { messageOf, notify, showTab } from "./controls.js";
 import { store } from "./course.js";
 import { savedName, storeDraft } from "./drafts.js";

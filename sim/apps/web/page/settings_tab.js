@@ -1,6 +1,6 @@
 // The tab Settings: the scenario's main settings, its load and its seed, and the way to the settings of each part.
-import { clamp, element, make, setText } from "../../export/player/support.js";
-import { view } from "../../export/player/view.js";
+import { clamp, element, make, setText } from "../../../view/player/support.js";
+import { view } from "../../../view/player/view.js";
 import { showPartSettings } from "./builder.js";
 import { replaceControls } from "./control_lists.js";
 import { button, gallery, inputOf, messageOf, notify, shownTab, textField } from "./controls.js";

@@ -1,9 +1,9 @@
 // The picture of a system that cannot run yet, with advice. It replaces the scene while the user builds.
-import { decodeShape } from "../../export/player/data.js";
-import { paintDiagram } from "../../export/player/diagram.js";
-import { sceneRoom } from "../../export/player/run_scene.js";
-import { element, make, setText } from "../../export/player/support.js";
-import { view } from "../../export/player/view.js";
+import { decodeShape } from "../../../view/player/data.js";
+import { paintDiagram } from "../../../view/player/diagram.js";
+import { sceneRoom } from "../../../view/player/run_scene.js";
+import { element, make, setText } from "../../../view/player/support.js";
+import { view } from "../../../view/player/view.js";
 import { deskEngine } from "./engine.js";
 import { board, moveMarks } from "./spots.js";
 

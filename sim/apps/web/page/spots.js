@@ -1,7 +1,7 @@
 // The cards and lines of the scene: which one is at a point, and controls that stay on them.
-import { currentDiagram } from "../../export/player/run_scene.js";
-import { canvasOf, clamp, element, make } from "../../export/player/support.js";
-import { view } from "../../export/player/view.js";
+import { currentDiagram } from "../../../view/player/run_scene.js";
+import { canvasOf, clamp, element, make } from "../../../view/player/support.js";
+import { view } from "../../../view/player/view.js";
 
 /**
  * @typedef {{group: string, target: string}} Spot a line, or a card if it has no target

@@ -1,16 +1,16 @@
 // The player's live source of data: after each drawing it asks the run's Worker for the pictures of that time and size.
-import { extendTables, page, shapesOf } from "../../export/player/data.js";
-import { paintDiagram } from "../../export/player/diagram.js";
-import { Events } from "../../export/player/events.js";
-import { frameAt } from "../../export/player/frames.js";
-import { currentPanel } from "../../export/player/main.js";
-import { shownPanel } from "../../export/player/panel.js";
-import { pause, playbackRate } from "../../export/player/playback.js";
-import { makeShapesClickable } from "../../export/player/pointing.js";
-import { currentDiagram, sceneRoom } from "../../export/player/run_scene.js";
-import { canvasOf, clamp, element, isNarrow, setText } from "../../export/player/support.js";
-import { timelineRoom } from "../../export/player/timeline.js";
-import { runSource, showRun, view } from "../../export/player/view.js";
+import { extendTables, page, shapesOf } from "../../../view/player/data.js";
+import { paintDiagram } from "../../../view/player/diagram.js";
+import { Events } from "../../../view/player/events.js";
+import { frameAt } from "../../../view/player/frames.js";
+import { currentPanel } from "../../../view/player/main.js";
+import { shownPanel } from "../../../view/player/panel.js";
+import { pause, playbackRate } from "../../../view/player/playback.js";
+import { makeShapesClickable } from "../../../view/player/pointing.js";
+import { currentDiagram, sceneRoom } from "../../../view/player/run_scene.js";
+import { canvasOf, clamp, element, isNarrow, setText } from "../../../view/player/support.js";
+import { timelineRoom } from "../../../view/player/timeline.js";
+import { runSource, showRun, view } from "../../../view/player/view.js";
 import { board, moveMarks, shownCanvas } from "./spots.js";
 
 // Each new size needs new shapes, so sizes are rounded down to this.

@@ -1,5 +1,5 @@
 // The start screen. It draws a shelf of screens/start_screen.h, and adds the course's items and the saved work to it.
-import { element, make, setText } from "../../export/player/support.js";
+import { element, make, setText } from "../../../view/player/support.js";
 import { gallery, inputOf, tile } from "./controls.js";
 import { challengeItems, course, courseItems, courseSections, itemTile, store } from "./course.js";
 import { draftTitle, storedDrafts } from "./drafts.js";

@@ -1,7 +1,7 @@
 // The pictures of the start screen. A scenario is run for its picture when its tile comes into view.
-import { extendTables, page, shapesOf } from "../../export/player/data.js";
-import { paintDiagram } from "../../export/player/diagram.js";
-import { make } from "../../export/player/support.js";
+import { extendTables, page, shapesOf } from "../../../view/player/data.js";
+import { paintDiagram } from "../../../view/player/diagram.js";
+import { make } from "../../../view/player/support.js";
 import { Engine } from "./engine.js";
 
 // The picture of a longer run shows its beginning.

@@ -1,6 +1,6 @@
 // Drafts a scenario from trace files. A Worker reads them, so they stay on this computer.
 // The presenter, screens::TraceImport, is in the desk engine.
-import { element } from "../../export/player/support.js";
+import { element } from "../../../view/player/support.js";
 import { complain, dialogOf, inputOf, messageOf, notify } from "./controls.js";
 import { deskEngine, withEngine } from "./engine.js";
 import { PartView } from "./part_view.js";

@@ -1,8 +1,8 @@
-// The answers of the handlers in sim/web. The player's types.js describes runs and pictures.
+// The answers of the handlers in sim/apps/web. The player's types.js describes runs and pictures.
 
-/** @typedef {import("../../export/player/types.js").Run} Run */
-/** @typedef {import("../../export/player/types.js").SceneFrames} SceneFrames */
-/** @typedef {NonNullable<import("../../export/player/types.js").Shape["subject"]>} Subject */
+/** @typedef {import("../../../view/player/types.js").Run} Run */
+/** @typedef {import("../../../view/player/types.js").SceneFrames} SceneFrames */
+/** @typedef {NonNullable<import("../../../view/player/types.js").Shape["subject"]>} Subject */
 
 /**
  * What a request says about the scenario. Without `text`, it is the library's; without `seed`, the text's applies.
@@ -102,7 +102,7 @@
  * @typedef {{name: string, title: string, folder: string, reference: string, skeletons: Files,
  *   stages: {id: string, title: string, points: number, file: string, seed: string}[]}} Exercise
  * @typedef {{points: ?number, points_max: number,
- *   stages: import("../../export/player/saved/entries.js").SavedCheck["stages"]}} Grade
+ *   stages: import("../../../view/player/saved/entries.js").SavedCheck["stages"]}} Grade
  */
 
 /**
@@ -146,7 +146,7 @@
  * @property {{isTraces: boolean}} isTraces
  * @property {object} importTraces only a presenter reads it
  * @property {{view: Record<"body" | "foot", ViewPart[]>, wish: string, keepsNames: boolean, draft?: {name: string, text: string}}} importScreen
- * @property {import("../../export/player/events.js").Events & {precedent: object}} open without its methods
+ * @property {import("../../../view/player/events.js").Events & {precedent: object}} open without its methods
  * @property {Frame} frame
  * @property {{}} rival
  * @property {import("./comparison.js").Comparison} compare

@@ -1,7 +1,7 @@
 // The story and the verdict of the run. The other variants run afterwards, for their lines and for what compares them.
 // The window gets the event "judged" with each verdict.
-import { element, make, setText } from "../../export/player/support.js";
-import { view } from "../../export/player/view.js";
+import { element, make, setText } from "../../../view/player/support.js";
+import { view } from "../../../view/player/view.js";
 import { inWords, markOf, messageOf, notify } from "./controls.js";
 import { runAside } from "./engine.js";
 import { showFindings } from "./findings.js";

@@ -1,6 +1,6 @@
 // A student's files for an exercise or a challenge.
 import { strToU8, zipSync } from "fflate";
-import { isSameJson } from "../../export/player/saved/entry_store.js";
+import { isSameJson } from "../../../view/player/saved/entry_store.js";
 import { download, notify } from "./controls.js";
 import { store } from "./course.js";
 

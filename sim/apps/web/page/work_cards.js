@@ -1,7 +1,7 @@
 // The cards of the page "Your work": the present work, and its earlier versions.
-import { itemOf } from "../../export/player/saved/entries.js";
-import { isSameWork } from "../../export/player/saved/store.js";
-import { make } from "../../export/player/support.js";
+import { itemOf } from "../../../view/player/saved/entries.js";
+import { isSameWork } from "../../../view/player/saved/store.js";
+import { make } from "../../../view/player/support.js";
 import { button, download, gallery, notify, tile } from "./controls.js";
 import { courseItem, courseItems, homeworkItem, progressOf, store } from "./course.js";
 import { draftTitle, storedDrafts, storeDraft } from "./drafts.js";
@@ -9,7 +9,7 @@ import { bestDesign, markBy, markText } from "./marks.js";
 import { fileNameOf } from "./scenario_file.js";
 import { downloadFiles } from "./work.js";
 
-/** @typedef {import("../../export/player/saved/entries.js").Version} Version */
+/** @typedef {import("../../../view/player/saved/entries.js").Version} Version */
 /** @typedef {import("./course.js").CourseItem} CourseItem */
 
 const REMOVED = "No longer in the course";

@@ -8,7 +8,7 @@ import { EditorView, keymap } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
 import { unzipSync } from "fflate";
-import { clamp, element, fillTabs, setText } from "../../export/player/support.js";
+import { clamp, element, fillTabs, setText } from "../../../view/player/support.js";
 import { notify } from "./controls.js";
 import { BEFORE_REPLACING_ALL, replacesAll } from "./editor.js";
 import { hasUnsavedWork, Homework, KEPT_NOTE } from "./work.js";

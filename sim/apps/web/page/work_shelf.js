@@ -1,6 +1,6 @@
 // The page "Your work": all that this browser has saved for the course, with its backup and restore.
-import { currentForm } from "../../export/player/saved/entries.js";
-import { element, make, setText } from "../../export/player/support.js";
+import { currentForm } from "../../../view/player/saved/entries.js";
+import { element, make, setText } from "../../../view/player/support.js";
 import { backupText, MOST_BACKUP_BYTES, readBackup, restoreEntries } from "./backup.js";
 import { download, inputOf, messageOf, notify } from "./controls.js";
 import { course, store } from "./course.js";

@@ -1,6 +1,6 @@
 // The script of each Worker. Its first message has the compiled module and the course's files; it answers the others in order.
 import { unzipSync } from "fflate";
-import { Events } from "../../export/player/events.js";
+import { Events } from "../../../view/player/events.js";
 import { callInstance } from "./call.js";
 import { addFiles } from "./module_files.js";
 import { startPython } from "./python.js";

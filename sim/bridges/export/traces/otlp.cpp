@@ -1,14 +1,14 @@
-#include "export/traces/otlp.h"
+#include "bridges/export/traces/otlp.h"
 
 #include <iterator>
 #include <map>
 
 #include <fmt/format.h>
 
-#include "core/trace_context.h"
-#include "kit/store_operations.h"
-#include "run_file/json_text.h"
-#include "services/protocol/digest.h"
+#include "base/core/trace_context.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/digest.h"
+#include "run/run_file/json_text.h"
 
 namespace orrery::traces {
 namespace {

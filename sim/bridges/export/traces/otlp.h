@@ -1,9 +1,9 @@
 // Spans in the JSON encoding of the OpenTelemetry protocol, with one ExportTraceServiceRequest on each line.
 #pragma once
 
-#include "export/run_formats.h"
-#include "export/traces/run_spans.h"
-#include "export/traces/traced_nodes.h"
+#include "bridges/export/run_formats.h"
+#include "bridges/export/traces/run_spans.h"
+#include "bridges/export/traces/traced_nodes.h"
 
 namespace orrery::traces {
 

@@ -1,4 +1,4 @@
-#include "export/traces/run_spans.h"
+#include "bridges/export/traces/run_spans.h"
 
 #include <algorithm>
 

@@ -3,9 +3,9 @@
 
 #include <deque>
 
-#include "core/span.h"
+#include "base/core/span.h"
 #include "run/run.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
 
 namespace orrery::traces {
 

@@ -1,7 +1,7 @@
-#include "export/traces/traced_nodes.h"
+#include "bridges/export/traces/traced_nodes.h"
 
-#include "kit/node_kind.h"
-#include "kit/system_graph.h"
+#include "parts/kit/node_kind.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::traces {
 namespace {

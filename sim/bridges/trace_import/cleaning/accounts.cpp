@@ -1,7 +1,7 @@
 // Says what became of each call: the tallies name those that were left out or guessed, and the rest is counted.
-#include "import/cleaning/calls.h"
+#include "bridges/trace_import/cleaning/calls.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -79,4 +79,4 @@ std::vector<CountedCall> counted_calls(const Calls& calls, std::optional<Interva
   return rows;
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

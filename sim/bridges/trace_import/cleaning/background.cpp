@@ -1,7 +1,7 @@
-#include "import/cleaning/calls.h"
-#include "import/reading/names.h"
+#include "bridges/trace_import/cleaning/calls.h"
+#include "bridges/trace_import/reading/names.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -70,4 +70,4 @@ void leave_out_background(Calls& calls, const TextTable& texts) {
   leave_out_streams(calls, texts);
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

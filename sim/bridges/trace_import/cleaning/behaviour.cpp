@@ -1,10 +1,10 @@
-#include "import/cleaning/behaviour.h"
+#include "bridges/trace_import/cleaning/behaviour.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 Behaviour::Behaviour(const std::vector<Sample>& samples) {
   ORRERY_CHECK(samples.size() >= kBehaviourCallsMin, "a behaviour has enough samples");
@@ -29,4 +29,4 @@ bool Behaviour::lacks_usual_trait(const Behaviour& other) const {
 
 bool Behaviour::is_faster(const Behaviour& other) const { return other.p20_ - p80_ > p80_ / 5; }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "import/cleaning/tables.h"
+#include "bridges/trace_import/cleaning/tables.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 // Fewer calls show no difference.
 inline constexpr std::size_t kBehaviourCallsMin = 10;
@@ -36,4 +36,4 @@ class Behaviour {
   std::int64_t p20_ = 0, p80_ = 0;
 };
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -1,9 +1,9 @@
 #include <algorithm>
 
-#include "import/cleaning/calls.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "bridges/trace_import/cleaning/calls.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -214,4 +214,4 @@ void repair_traces(Calls& calls, const TextTable& texts) {
   judge_roots(calls, texts);
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -1,10 +1,10 @@
 #include <array>
 
-#include "import/cleaning/calls.h"
-#include "import/reading/names.h"
-#include "text/ascii.h"
+#include "base/text/ascii.h"
+#include "bridges/trace_import/cleaning/calls.h"
+#include "bridges/trace_import/reading/names.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -226,4 +226,4 @@ void name_forwarded_requests(Calls& calls, TextTable& texts) {
   }
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

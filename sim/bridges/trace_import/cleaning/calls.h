@@ -4,10 +4,10 @@
 #include <deque>
 #include <optional>
 
-#include "import/cleaning/span_forest.h"
-#include "import/recording.h"
+#include "bridges/trace_import/cleaning/span_forest.h"
+#include "bridges/trace_import/recording.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 // Precedes the name of the caller, for a callee that has no name.
 inline constexpr std::string_view kNamelessPeer = "peer of ";
@@ -113,4 +113,4 @@ void tally_calls(const Calls& calls, const TextTable& texts, Tallies& tallies);
 // Adds up the evidence of the traces that start within `time`, or of all traces without it.
 std::vector<CountedCall> counted_calls(const Calls& calls, std::optional<Interval> time);
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

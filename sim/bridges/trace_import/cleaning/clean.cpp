@@ -1,13 +1,13 @@
-#include "import/cleaning/clean.h"
+#include "bridges/trace_import/cleaning/clean.h"
 
 #include <tuple>
 
-#include "core/check.h"
-#include "import/cleaning/calls.h"
-#include "text/decimal.h"
-#include "text/safe_text.h"
+#include "base/core/check.h"
+#include "base/text/decimal.h"
+#include "base/text/safe_text.h"
+#include "bridges/trace_import/cleaning/calls.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace cleaning {
 
@@ -170,4 +170,4 @@ tl::expected<Recording, std::string> clean(SpanSet set, cleaning::Pseudonyms& ps
   return recording;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "import/cleaning/calls.h"
-#include "import/reading/names.h"
-#include "text/ascii.h"
-#include "text/words.h"
+#include "base/text/ascii.h"
+#include "base/text/words.h"
+#include "bridges/trace_import/cleaning/calls.h"
+#include "bridges/trace_import/reading/names.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -89,4 +89,4 @@ void separate_methods(Calls& calls, TextTable& texts) {
       call.operation = texts.add(safe_name(texts[call.method] + " " + texts[call.operation]));
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

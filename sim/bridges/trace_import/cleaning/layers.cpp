@@ -2,9 +2,9 @@
 // headers, or is put there by the outer layer, the spans of the layers are siblings instead of parent and child.
 #include <algorithm>
 
-#include "import/cleaning/span_forest.h"
+#include "bridges/trace_import/cleaning/span_forest.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -89,4 +89,4 @@ void nest_layers(SpanForest& forest) {
   std::erase_if(forest.order, [&](Index i) { return !forest.spans[i].is_timed(); });
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

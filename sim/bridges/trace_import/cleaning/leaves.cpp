@@ -1,9 +1,9 @@
 // A span without a kind, a peer and children can still be a call. Only its name tells.
-#include "import/cleaning/name_filter.h"
-#include "import/cleaning/span_forest.h"
-#include "import/reading/names.h"
+#include "bridges/trace_import/cleaning/name_filter.h"
+#include "bridges/trace_import/cleaning/span_forest.h"
+#include "bridges/trace_import/reading/names.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -54,4 +54,4 @@ void judge_leaves(SpanForest& forest, const Vocabulary& vocabulary, TextTable& t
   name_in_report(forest, long_leaves, vocabulary, texts, tallies, pseudonyms);
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

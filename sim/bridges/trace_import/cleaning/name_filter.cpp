@@ -1,10 +1,10 @@
-#include "import/cleaning/name_filter.h"
+#include "bridges/trace_import/cleaning/name_filter.h"
 
 #include <algorithm>
 
-#include "import/reading/names.h"
+#include "bridges/trace_import/reading/names.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -149,4 +149,4 @@ Key name_pattern(std::string_view name, const Vocabulary& vocabulary) {
   return pattern;
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "import/cleaning/pseudonyms.h"
-#include "import/reading/text_table.h"
+#include "bridges/trace_import/cleaning/pseudonyms.h"
+#include "bridges/trace_import/reading/text_table.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 struct NameUse {
   TextId scope = 0;  // only names of one scope are compared, such as the operations of a service
@@ -24,4 +24,4 @@ std::vector<std::string> filter_names(const std::vector<NameUse>& names, const V
 // Equal for names that differ only in parts that are not ordinary.
 Key name_pattern(std::string_view name, const Vocabulary& vocabulary);
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -1,8 +1,8 @@
 #include <algorithm>
 
-#include "import/cleaning/calls.h"
+#include "bridges/trace_import/cleaning/calls.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -226,4 +226,4 @@ class Pairing {
 
 Calls pair_spans(SpanForest forest) { return Pairing(forest).run(); }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <tuple>
 
-#include "import/cleaning/calls.h"
+#include "bridges/trace_import/cleaning/calls.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -98,4 +98,4 @@ std::vector<CallPeriod> find_periods(const Calls& calls, const std::vector<Index
   return periods;
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "import/cleaning/behaviour.h"
-#include "import/cleaning/calls.h"
-#include "import/cleaning/name_filter.h"
-#include "import/reading/names.h"
+#include "bridges/trace_import/cleaning/behaviour.h"
+#include "bridges/trace_import/cleaning/calls.h"
+#include "bridges/trace_import/cleaning/name_filter.h"
+#include "bridges/trace_import/reading/names.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -156,4 +156,4 @@ void hide_names(Calls& calls, TextTable& texts, Pseudonyms& pseudonyms) {
     }
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

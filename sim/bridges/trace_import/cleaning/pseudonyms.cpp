@@ -1,12 +1,12 @@
-#include "import/cleaning/pseudonyms.h"
+#include "bridges/trace_import/cleaning/pseudonyms.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "text/ascii.h"
+#include "base/text/ascii.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 void Pseudonyms::distrust(std::string_view text) {
   for (const NamePart& part : vocabulary_.phrases_of(text))
@@ -36,4 +36,4 @@ std::string Pseudonyms::of(std::string_view text) {
   return hidden;
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -8,10 +8,10 @@
 #include <string>
 #include <string_view>
 
-#include "import/cleaning/vocabulary.h"
-#include "import/unknown_words.h"
+#include "bridges/trace_import/cleaning/vocabulary.h"
+#include "bridges/trace_import/unknown_words.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 class Pseudonyms {
  public:
@@ -33,4 +33,4 @@ class Pseudonyms {
   std::map<std::string, std::size_t, std::less<>> numbers_;
 };
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

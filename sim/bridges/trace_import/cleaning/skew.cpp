@@ -2,9 +2,9 @@
 // calls, so the gaps and overlaps that reveal queues stay as they were.
 #include <algorithm>
 
-#include "import/cleaning/calls.h"
+#include "bridges/trace_import/cleaning/calls.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -93,4 +93,4 @@ void correct_skew(Calls& calls, Tallies& tallies) {
   }
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

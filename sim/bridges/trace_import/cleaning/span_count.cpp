@@ -2,9 +2,9 @@
 //
 //   - A client or producer span is one call. Of nested ones in a process, only the innermost count.
 //   - A span with which a service starts to work is one request, unless a client span already counts for it.
-#include "import/cleaning/span_forest.h"
+#include "bridges/trace_import/cleaning/span_forest.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -43,4 +43,4 @@ void count_spans(SpanForest& forest) {
   }
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

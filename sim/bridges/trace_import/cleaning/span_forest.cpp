@@ -1,11 +1,11 @@
-#include "import/cleaning/span_forest.h"
+#include "bridges/trace_import/cleaning/span_forest.h"
 
 #include <algorithm>
 #include <tuple>
 
-#include "import/reading/names.h"
+#include "bridges/trace_import/reading/names.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -170,4 +170,4 @@ SpanForest link_spans(std::vector<Span> spans, TextTable& texts, Tallies& tallie
   return forest;
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -3,12 +3,12 @@
 
 #include <vector>
 
-#include "import/cleaning/pseudonyms.h"
-#include "import/cleaning/tables.h"
-#include "import/reading/tallies.h"
-#include "import/reading/text_table.h"
+#include "bridges/trace_import/cleaning/pseudonyms.h"
+#include "bridges/trace_import/cleaning/tables.h"
+#include "bridges/trace_import/reading/tallies.h"
+#include "bridges/trace_import/reading/text_table.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 // Some tracers round to milliseconds, so a smaller difference between two times proves nothing.
 inline constexpr std::int64_t kClockResolution = 1'000'000;
@@ -53,4 +53,4 @@ void infer_kinds(SpanForest& forest, Tallies& tallies);
 void judge_leaves(SpanForest& forest, const Vocabulary& vocabulary, TextTable& texts, Tallies& tallies,
                   Pseudonyms& pseudonyms);
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -1,6 +1,6 @@
-#include "import/cleaning/span_forest.h"
+#include "bridges/trace_import/cleaning/span_forest.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -80,4 +80,4 @@ void infer_kinds(SpanForest& forest, Tallies& tallies) {
   }
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -1,9 +1,9 @@
-#include "import/cleaning/tables.h"
+#include "bridges/trace_import/cleaning/tables.h"
 
 #include <algorithm>
 #include <numeric>
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 std::vector<Index> top_down(const std::vector<Index>& parents) {
   std::vector<Index> order, first_child(parents.size(), kNone), next_sibling(parents.size(), kNone);
@@ -67,4 +67,4 @@ const std::vector<Index>& Groups::operator[](Key key) const {
   return position == nullptr ? empty : groups_[*position];
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

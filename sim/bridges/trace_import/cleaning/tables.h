@@ -7,9 +7,9 @@
 #include <limits>
 #include <vector>
 
-#include "core/flat_table.h"
+#include "base/core/flat_table.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 // A position in a list of spans or of calls.
 using Index = std::uint32_t;
@@ -50,4 +50,4 @@ class Groups {
   std::vector<std::vector<Index>> groups_;
 };
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -1,15 +1,15 @@
-#include "import/cleaning/vocabulary.h"
+#include "bridges/trace_import/cleaning/vocabulary.h"
 
 #include <algorithm>
 #include <optional>
 #include <utility>
 
-#include "import/cleaning/word_lists.h"
-#include "import/reading/names.h"
-#include "text/ascii.h"
-#include "text/words.h"
+#include "base/text/ascii.h"
+#include "base/text/words.h"
+#include "bridges/trace_import/cleaning/word_lists.h"
+#include "bridges/trace_import/reading/names.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 namespace {
 
@@ -163,4 +163,4 @@ std::vector<NamePart> Vocabulary::phrases_of(std::string_view name) const {
   return parts;
 }
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

@@ -5,10 +5,10 @@
 #include <string_view>
 #include <vector>
 
-#include "import/cleaning/tables.h"
-#include "import/spans.h"
+#include "bridges/trace_import/cleaning/tables.h"
+#include "bridges/trace_import/spans.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 // From harmless to suspect. Several words together have the last kind among them.
 enum class WordKind : std::uint8_t {
@@ -53,4 +53,4 @@ class Vocabulary {
   std::vector<bool> is_declared_;  // by TextId
 };
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

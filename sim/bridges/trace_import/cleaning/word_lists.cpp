@@ -1,8 +1,8 @@
 // A model wrote these lists. Never add a common given name, even if it is also a word, as "mark" and "bill" are. Put
 // other names among the ambiguous words. vocabulary.cpp derives plurals and other regular forms.
-#include "import/cleaning/word_lists.h"
+#include "bridges/trace_import/cleaning/word_lists.h"
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 const std::string_view kOrdinaryWords =
     "abandon ability abort about above absence absent absolute abstract abuse academic accelerate accept acceptance "
@@ -269,4 +269,4 @@ const std::string_view kAmbiguousWords =
     "park parks pickering power powers price red ring roll ru se sellers sharp shields short silver small smart so "
     "sparks st star street strong sun sunday wall walls ward waters way weeks wells wheeler white young ";
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

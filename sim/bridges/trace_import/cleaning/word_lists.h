@@ -3,11 +3,11 @@
 
 #include <string_view>
 
-namespace orrery::tracing::cleaning {
+namespace orrery::trace_import::cleaning {
 
 // Words of software and business, well-known products, and the commands of databases.
 extern const std::string_view kOrdinaryWords;
 // Ordinary words that are also names.
 extern const std::string_view kAmbiguousWords;
 
-}  // namespace orrery::tracing::cleaning
+}  // namespace orrery::trace_import::cleaning

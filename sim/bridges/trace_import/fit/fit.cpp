@@ -1,13 +1,13 @@
-#include "import/fit/fit.h"
+#include "bridges/trace_import/fit/fit.h"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <utility>
 
-#include "import/model/times.h"
+#include "bridges/trace_import/model/times.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -113,4 +113,4 @@ std::vector<OperationFit> recorded_operations(const Recording& recording, const 
   return operation_fits(recording, typical_traces(recording), draft, std::move(all));
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

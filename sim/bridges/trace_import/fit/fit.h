@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "import/model/draft.h"
+#include "bridges/trace_import/model/draft.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // A simulated percentile fits if it is within this share of the recorded one.
 inline constexpr double kFitTolerance = 0.2;
@@ -56,4 +56,4 @@ std::vector<OperationFit> recorded_operations(const Recording& recording, const 
 // The figures are those of the typical traces, or of all traces if none of these has the operation.
 std::vector<OperationFit> recorded_operations(const Recording& recording, const Draft& draft);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

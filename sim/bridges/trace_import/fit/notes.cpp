@@ -1,14 +1,14 @@
-#include "import/fit/notes.h"
+#include "bridges/trace_import/fit/notes.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "input/input_report.h"
+#include "base/input/input_report.h"
+#include "base/text/safe_text.h"
 #include "run/name_list.h"
-#include "text/safe_text.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -172,4 +172,4 @@ std::vector<ImportNote> import_notes(const Recording& recording, const Limits& l
   return notes;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "import/fit/other_loads.h"
+#include "bridges/trace_import/fit/other_loads.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 struct ImportNote {
   std::string heading;  // Found, Assumed, Unknown, Guessed, Left out or Corrected
@@ -20,4 +20,4 @@ std::string recording_summary(const Recording& recording, const Draft& draft);
 std::vector<ImportNote> import_notes(const Recording& recording, const Limits& limits, const Draft& draft,
                                      const std::vector<Tally>& tallies, const std::vector<LoadFit>& loads);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,14 +1,14 @@
-#include "import/fit/other_loads.h"
+#include "bridges/trace_import/fit/other_loads.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "import/limits/statistics.h"
-#include "import/model/load.h"
+#include "bridges/trace_import/limits/statistics.h"
+#include "bridges/trace_import/model/load.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -69,4 +69,4 @@ std::string load_text(const Draft& draft) {
   return rate < 10 ? fmt::format("{:.2g}/s", rate) : fmt::format("{:.0f}/s", rate);
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "import/fit/fit.h"
+#include "bridges/trace_import/fit/fit.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 struct LoadFit {
   Draft draft;           // with the period's arrivals and mix
@@ -22,4 +22,4 @@ std::vector<LoadFit> other_loads(const Recording& recording, const Draft& draft)
 // Such as "24/s".
 std::string load_text(const Draft& draft);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

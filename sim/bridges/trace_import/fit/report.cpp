@@ -1,4 +1,4 @@
-#include "import/fit/report.h"
+#include "bridges/trace_import/fit/report.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "import/reading/tallies.h"
-#include "input/input_report.h"
-#include "kit/captions.h"
-#include "text/safe_text.h"
+#include "base/input/input_report.h"
+#include "base/text/safe_text.h"
+#include "bridges/trace_import/reading/tallies.h"
+#include "parts/kit/captions.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -234,4 +234,4 @@ Json import_json(const ImportReport& report) {
   return json;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

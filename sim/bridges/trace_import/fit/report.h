@@ -8,12 +8,12 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "import/fit/fit.h"
-#include "import/fit/notes.h"
-#include "import/fit/structure.h"
+#include "bridges/trace_import/fit/fit.h"
+#include "bridges/trace_import/fit/notes.h"
+#include "bridges/trace_import/fit/structure.h"
 #include "run/launch.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 struct ImportReport {
   std::string scenario;   // the draft's text
@@ -47,4 +47,4 @@ std::string fit_sentence(const ImportReport& report);
 // docs/model/traces.md lists the keys.
 nlohmann::ordered_json import_json(const ImportReport& report);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

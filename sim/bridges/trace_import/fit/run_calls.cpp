@@ -1,12 +1,12 @@
-#include "import/fit/run_calls.h"
+#include "bridges/trace_import/fit/run_calls.h"
 
 #include <algorithm>
 #include <map>
 #include <tuple>
 
-#include "core/trace_context.h"
+#include "base/core/trace_context.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -85,4 +85,4 @@ SimulatedCalls count_run_calls(const Draft& draft, const Scenario& scenario, con
   return run;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,17 +1,17 @@
-#include "import/fit/simulation.h"
+#include "bridges/trace_import/fit/simulation.h"
 
 #include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
 
-#include "core/trace_context.h"
-#include "export/traces/run_spans.h"
-#include "import/fit/run_calls.h"
-#include "import/limits/statistics.h"
+#include "base/core/trace_context.h"
+#include "bridges/export/traces/run_spans.h"
+#include "bridges/trace_import/fit/run_calls.h"
+#include "bridges/trace_import/limits/statistics.h"
 #include "run/child_process.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 void to_json(nlohmann::ordered_json& json, const CallFigures& figures) {
   json = std::tie(figures.calls, figures.errors, figures.p50, figures.p99);
@@ -176,4 +176,4 @@ tl::expected<SimulatedCalls, RunError> simulate_operations(const Draft& draft, c
   return runs.front().calls;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -4,12 +4,12 @@
 #include <functional>
 #include <vector>
 
-#include "import/fit/fit.h"
-#include "import/fit/structure.h"
+#include "bridges/trace_import/fit/fit.h"
+#include "bridges/trace_import/fit/structure.h"
 #include "run/launch.h"
 #include "scenario/loader.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // Sets `simulated` in each operation, and returns the calls of the first run. Only the run's length differs from the
 // text, to get enough samples. A backlog grows with time, so a `period` above zero asks for the medians of runs of that
@@ -18,4 +18,4 @@ tl::expected<SimulatedCalls, RunError> simulate_operations(const Draft& draft, c
                                                            Duration period, std::vector<OperationFit>& operations,
                                                            const std::function<void(double)>& on_progress);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,4 +1,4 @@
-#include "import/fit/structure.h"
+#include "bridges/trace_import/fit/structure.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,7 +6,7 @@
 #include <set>
 #include <tuple>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -112,4 +112,4 @@ std::vector<CallFit> compare_calls(const Recording& recording, const Draft& draf
   return fits;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

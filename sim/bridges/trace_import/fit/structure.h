@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "import/model/draft.h"
+#include "bridges/trace_import/model/draft.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // A simulated rate agrees if it is within this share of the recorded one, or within the noise of the run.
 inline constexpr double kRateTolerance = 0.1;
@@ -38,4 +38,4 @@ struct CallFit {
 // A row for each call that the spans or the run show. Entry points come first, each part sorted by name.
 std::vector<CallFit> compare_calls(const Recording& recording, const Draft& draft, const SimulatedCalls& run);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

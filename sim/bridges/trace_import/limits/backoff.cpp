@@ -1,11 +1,11 @@
-#include "import/limits/backoff.h"
+#include "bridges/trace_import/limits/backoff.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "import/limits/statistics.h"
+#include "bridges/trace_import/limits/statistics.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // A shorter pause is the caller's own work.
@@ -46,4 +46,4 @@ InferredRetry fit_backoff(const std::vector<std::vector<double>>& pauses) {
           .reason = "from the pauses before retries"};
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,9 +1,9 @@
-#include "import/limits/bursts.h"
+#include "bridges/trace_import/limits/bursts.h"
 
 #include <sleef.h>
 #include <algorithm>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // A burst must be this many times as likely as chance, for each place at which it could begin.
@@ -62,4 +62,4 @@ std::vector<Burst> find_bursts(const std::vector<bool>& is_bad) {
   return likeliest_bursts(is_bad, normal_rate, burst_rate);
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

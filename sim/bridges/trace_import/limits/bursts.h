@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <vector>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 struct Burst {
   std::size_t first = 0, last = 0;  // positions in the series
@@ -13,4 +13,4 @@ struct Burst {
 
 std::vector<Burst> find_bursts(const std::vector<bool>& is_bad);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

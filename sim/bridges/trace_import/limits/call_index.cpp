@@ -1,8 +1,8 @@
-#include "import/limits/call_index.h"
+#include "bridges/trace_import/limits/call_index.h"
 
 #include <algorithm>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 void index_children(const IndexedCall& parent, CallIndex& index) {
@@ -73,4 +73,4 @@ std::int64_t exclusive_time(const RecordedCall& call) {
   return time;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -6,9 +6,9 @@
 #include <span>
 #include <vector>
 
-#include "import/recording.h"
+#include "bridges/trace_import/recording.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 struct IndexedCall {
   RecordedCall* call = nullptr;
@@ -46,4 +46,4 @@ bool has_failed_child(const RecordedCall& call);
 // The nanoseconds until both sides have finished, without those in which the callee waited for its own calls.
 std::int64_t exclusive_time(const RecordedCall& call);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

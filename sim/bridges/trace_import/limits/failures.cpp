@@ -1,8 +1,8 @@
-#include "import/limits/failures.h"
+#include "bridges/trace_import/limits/failures.h"
 
 #include <algorithm>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // One or two requests can have taken a special path.
@@ -38,4 +38,4 @@ Based<bool> infer_optional(IndexedCalls calls) {
   return {false, Basis::inferred, std::to_string(failed) + total + "failed when it failed"};
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

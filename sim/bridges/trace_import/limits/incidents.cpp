@@ -1,11 +1,11 @@
-#include "import/limits/incidents.h"
+#include "bridges/trace_import/limits/incidents.h"
 
 #include <algorithm>
 
-#include "import/limits/bursts.h"
-#include "import/limits/statistics.h"
+#include "bridges/trace_import/limits/bursts.h"
+#include "bridges/trace_import/limits/statistics.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // A call hangs if it takes this many times the median. A queue that was not found seldom causes as much.
@@ -100,4 +100,4 @@ std::vector<RecordedIncident> find_incidents(IndexedCalls calls) {
   return incidents;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,15 +1,15 @@
-#include "import/limits/limits.h"
+#include "bridges/trace_import/limits/limits.h"
 
 #include <algorithm>
 
-#include "import/limits/failures.h"
-#include "import/limits/incidents.h"
-#include "import/limits/pools.h"
-#include "import/limits/retries.h"
-#include "import/limits/timeouts.h"
-#include "import/limits/workers.h"
+#include "bridges/trace_import/limits/failures.h"
+#include "bridges/trace_import/limits/incidents.h"
+#include "bridges/trace_import/limits/pools.h"
+#include "bridges/trace_import/limits/retries.h"
+#include "bridges/trace_import/limits/timeouts.h"
+#include "bridges/trace_import/limits/workers.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 std::uint64_t edge_key(const CallLimits& call) { return pair_key(call.caller, call.callee); }
@@ -48,4 +48,4 @@ Limits infer_limits(Recording& recording) {
   return limits;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "core/time.h"
-#include "import/basis.h"
-#include "import/recording.h"
+#include "base/core/time.h"
+#include "bridges/trace_import/basis.h"
+#include "bridges/trace_import/recording.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 struct ServiceLimits {
   TextId service = 0;
@@ -58,4 +58,4 @@ struct Limits {
 // Also sets `queued`, `queued_before`, `held`, `is_retry` and `is_disturbed` in the recording.
 Limits infer_limits(Recording& recording);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,10 +1,10 @@
-#include "import/limits/pools.h"
+#include "bridges/trace_import/limits/pools.h"
 
 #include <algorithm>
 
-#include "import/limits/queue_fit.h"
+#include "bridges/trace_import/limits/queue_fit.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // A call is ready at the latest event of its own request, so a limit for each request causes no wait here.
@@ -46,4 +46,4 @@ Based<std::optional<std::int64_t>> infer_pool(IndexedCalls calls) {
                                    : "the traces do not show whether requests share this limit"};
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,4 +1,4 @@
-#include "import/limits/queue_fit.h"
+#include "bridges/trace_import/limits/queue_fit.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,10 +6,10 @@
 #include <map>
 #include <queue>
 
-#include "core/check.h"
-#include "import/limits/statistics.h"
+#include "base/core/check.h"
+#include "bridges/trace_import/limits/statistics.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // Fewer waits can be one coincidence.
@@ -272,4 +272,4 @@ std::int64_t peak_concurrency(const std::vector<QueueVisit>& visits) {
   return static_cast<std::int64_t>(peak);
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // Times are in nanoseconds.
 struct QueueVisit {
@@ -38,4 +38,4 @@ std::optional<QueueFit> apply_queue(const std::vector<QueueVisit>& visits, Progr
 // The most visits of one queue that were between `progress` and `end` at the same time.
 std::int64_t peak_concurrency(const std::vector<QueueVisit>& visits);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

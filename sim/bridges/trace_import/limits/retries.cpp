@@ -1,12 +1,12 @@
-#include "import/limits/retries.h"
+#include "bridges/trace_import/limits/retries.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "import/limits/backoff.h"
-#include "import/limits/statistics.h"
+#include "bridges/trace_import/limits/backoff.h"
+#include "bridges/trace_import/limits/statistics.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // Repetitions beyond those that the successes predict. One or two can be a coincidence.
@@ -180,4 +180,4 @@ std::optional<InferredRetry> infer_retry(IndexedCalls calls) {
   return retry;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

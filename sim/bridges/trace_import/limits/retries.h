@@ -2,12 +2,12 @@
 // from a loop that ignores failures.
 #pragma once
 
-#include "import/limits/call_index.h"
-#include "import/limits/limits.h"
+#include "bridges/trace_import/limits/call_index.h"
+#include "bridges/trace_import/limits/limits.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // Takes all calls from one service to another, and sets `is_retry` and `held` of the retries.
 std::optional<InferredRetry> infer_retry(IndexedCalls calls);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

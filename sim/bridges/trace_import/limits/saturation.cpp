@@ -1,12 +1,12 @@
-#include "import/limits/saturation.h"
+#include "bridges/trace_import/limits/saturation.h"
 
 #include <algorithm>
 #include <cmath>
 #include <set>
 
-#include "import/limits/statistics.h"
+#include "bridges/trace_import/limits/statistics.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // With fewer calls, the error of a throughput exceeds 10%.
@@ -106,4 +106,4 @@ Based<std::optional<std::int64_t>> infer_saturated_workers(IndexedCalls calls) {
   return {std::llround(workers), Basis::inferred, "estimated from its throughput while it had a backlog"};
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

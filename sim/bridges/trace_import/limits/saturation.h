@@ -2,12 +2,12 @@
 // their number is its throughput times the time for which a request holds one. A calm period shows that time.
 #pragma once
 
-#include "import/limits/call_index.h"
-#include "import/limits/limits.h"
+#include "bridges/trace_import/limits/call_index.h"
+#include "bridges/trace_import/limits/limits.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // Takes the calls that one service served. If it finds a limit, it sets the waits of the saturated period.
 Based<std::optional<std::int64_t>> infer_saturated_workers(IndexedCalls calls);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,13 +1,13 @@
-#include "import/limits/statistics.h"
+#include "bridges/trace_import/limits/statistics.h"
 
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
 #include <numeric>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // Equal values share their mean rank. The ranks sum to zero.
@@ -67,4 +67,4 @@ double roundest_near(double value, double tolerance) {
   return value;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

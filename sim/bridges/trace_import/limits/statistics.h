@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // An import makes hundreds of tests, so an effect must exceed this number of standard errors.
 inline constexpr double kStandardErrorsMin = 4;
@@ -25,4 +25,4 @@ double rank_correlation(const std::vector<double>& first, const std::vector<doub
 // The number with the fewest digits within `tolerance` of a positive value. People configure such numbers.
 double roundest_near(double value, double tolerance);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,11 +1,11 @@
-#include "import/limits/timeouts.h"
+#include "bridges/trace_import/limits/timeouts.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "import/limits/statistics.h"
+#include "bridges/trace_import/limits/statistics.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // Calls that must fail after the same time. One whose span names a timeout counts twice.
@@ -90,4 +90,4 @@ Based<std::optional<Duration>> infer_timeout(IndexedCalls calls) {
           std::to_string(count) + " calls failed after this time"};
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,11 +1,11 @@
-#include "import/limits/workers.h"
+#include "bridges/trace_import/limits/workers.h"
 
 #include <algorithm>
 
-#include "import/limits/queue_fit.h"
-#include "import/limits/saturation.h"
+#include "bridges/trace_import/limits/queue_fit.h"
+#include "bridges/trace_import/limits/saturation.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 namespace {
 
 // Each wait lies before the callee's span (ProgressSign::start) or inside it (ProgressSign::work).
@@ -81,4 +81,4 @@ Based<std::optional<std::int64_t>> infer_workers(IndexedCalls calls) {
   return {.reason = "no limit found with up to " + std::to_string(peak) + " requests at once"};
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,9 +1,9 @@
-#include "import/model/branches.h"
+#include "bridges/trace_import/model/branches.h"
 
 #include <algorithm>
 #include <cmath>
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -109,4 +109,4 @@ std::vector<Branch> find_branches(std::vector<Request>& requests, const Dependen
   return branches;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

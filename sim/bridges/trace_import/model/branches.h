@@ -6,11 +6,11 @@
 #include <string_view>
 #include <vector>
 
-#include "import/model/reach.h"
-#include "import/model/requests.h"
-#include "import/model/shape.h"
+#include "bridges/trace_import/model/reach.h"
+#include "bridges/trace_import/model/requests.h"
+#include "bridges/trace_import/model/shape.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 struct Branch {
   Shape shape;
@@ -23,4 +23,4 @@ struct Branch {
 // `splits` is passed to find_shape(); with 0, there are no halves. The shapes point into the requests.
 std::vector<Branch> find_branches(std::vector<Request>& requests, const Dependencies& required, int splits);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -1,10 +1,10 @@
-#include "import/model/cases.h"
+#include "bridges/trace_import/model/cases.h"
 
 #include <algorithm>
 
-#include "import/model/times.h"
+#include "bridges/trace_import/model/times.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -66,4 +66,4 @@ std::int64_t peak_of(const std::vector<Interval>& intervals) {
   return peak;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "import/recording.h"
+#include "bridges/trace_import/recording.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 // A handler's requests are divided by their paths to at most so many dependencies.
 inline constexpr int kDivisionsMax = 3;
@@ -47,4 +47,4 @@ Cases stages_of(const Case& one);
 // The most intervals that are open at once.
 std::int64_t peak_of(const std::vector<Interval>& intervals);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

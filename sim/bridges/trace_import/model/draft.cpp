@@ -1,19 +1,19 @@
 // The stages, in order: operations, and then for each handler its sites, requests, branches with their shapes, and
 // steps; finally groups with their names and load.
-#include "import/model/draft.h"
+#include "bridges/trace_import/model/draft.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "import/model/groups.h"
-#include "import/model/load.h"
-#include "import/model/names.h"
-#include "import/model/times.h"
-#include "input/input_report.h"
+#include "base/core/check.h"
+#include "base/input/input_report.h"
+#include "bridges/trace_import/model/groups.h"
+#include "bridges/trace_import/model/load.h"
+#include "bridges/trace_import/model/names.h"
+#include "bridges/trace_import/model/times.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -97,4 +97,4 @@ Draft make_draft(const Recording& recording, const Limits& limits) {
   return draft;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "core/time.h"
-#include "import/basis.h"
-#include "import/limits/limits.h"
-#include "import/recording.h"
+#include "base/core/time.h"
+#include "bridges/trace_import/basis.h"
+#include "bridges/trace_import/limits/limits.h"
+#include "bridges/trace_import/recording.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // A distribution that is linear between its points. One point is a constant, and no point is no time at all.
 struct DraftTime {
@@ -99,4 +99,4 @@ Draft make_draft(const Recording& recording, const Limits& limits);
 // The text of the scenario file.
 std::string draft_yaml(const Draft& draft);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

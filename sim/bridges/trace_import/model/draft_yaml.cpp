@@ -5,15 +5,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
-#include "import/model/draft.h"
-#include "import/model/times.h"
-#include "import/model/values.h"
-#include "input/input_report.h"
+#include "base/core/value_text.h"
+#include "base/input/input_report.h"
+#include "base/text/safe_text.h"
+#include "bridges/trace_import/model/draft.h"
+#include "bridges/trace_import/model/times.h"
+#include "bridges/trace_import/model/values.h"
 #include "scenario/document/yaml_writer.h"
-#include "text/safe_text.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -270,4 +270,4 @@ std::string draft_yaml(const Draft& draft) {
   return text;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,15 +1,15 @@
-#include "import/model/groups.h"
+#include "bridges/trace_import/model/groups.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "import/model/cases.h"
-#include "import/model/load.h"
-#include "import/model/names.h"
-#include "import/model/times.h"
+#include "bridges/trace_import/model/cases.h"
+#include "bridges/trace_import/model/load.h"
+#include "bridges/trace_import/model/names.h"
+#include "bridges/trace_import/model/times.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -247,4 +247,4 @@ std::vector<DraftGroup> draft_groups(const Recording& recording, const Limits& l
   return GroupDrafter(recording, limits, operations, std::move(handlers)).draft();
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

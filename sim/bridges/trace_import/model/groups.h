@@ -3,12 +3,12 @@
 
 #include <vector>
 
-#include "import/model/draft.h"
-#include "import/model/handlers.h"
+#include "bridges/trace_import/model/draft.h"
+#include "bridges/trace_import/model/handlers.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 std::vector<DraftGroup> draft_groups(const Recording& recording, const Limits& limits, const Operations& operations,
                                      Handlers handlers);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -1,13 +1,13 @@
-#include "import/model/handlers.h"
+#include "bridges/trace_import/model/handlers.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "import/model/branches.h"
-#include "import/model/steps.h"
+#include "bridges/trace_import/model/branches.h"
+#include "bridges/trace_import/model/steps.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -215,4 +215,4 @@ Handlers draft_handlers(const std::vector<const RecordedCall*>& roots, const Ope
   return HandlerDrafter(operations, limits, detail).draft(roots);
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

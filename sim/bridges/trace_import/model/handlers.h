@@ -5,10 +5,10 @@
 #include <string_view>
 #include <vector>
 
-#include "import/model/draft.h"
-#include "import/model/sites.h"
+#include "bridges/trace_import/model/draft.h"
+#include "bridges/trace_import/model/sites.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 // Bounds the size of a draft.
 struct Detail {
@@ -39,4 +39,4 @@ struct Handlers {
 Handlers draft_handlers(const std::vector<const RecordedCall*>& roots, const Operations& operations,
                         const Limits& limits, const Detail& detail);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

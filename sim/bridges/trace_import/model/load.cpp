@@ -1,15 +1,15 @@
-#include "import/model/load.h"
+#include "bridges/trace_import/model/load.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "import/model/cases.h"
-#include "import/model/times.h"
-#include "import/model/values.h"
-#include "input/input_report.h"
+#include "base/input/input_report.h"
+#include "bridges/trace_import/model/cases.h"
+#include "bridges/trace_import/model/times.h"
+#include "bridges/trace_import/model/values.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -152,4 +152,4 @@ Duration run_length(double requests, double calls, Duration slow_latency) {
   return Duration::seconds(86'400);
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

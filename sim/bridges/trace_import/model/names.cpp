@@ -1,16 +1,16 @@
-#include "import/model/names.h"
+#include "bridges/trace_import/model/names.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/labels.h"
-#include "kit/steps.h"
-#include "services/clients/request_client.h"
-#include "text/ascii.h"
-#include "text/safe_text.h"
+#include "base/core/labels.h"
+#include "base/text/ascii.h"
+#include "base/text/safe_text.h"
+#include "parts/clients/request_client.h"
+#include "parts/kit/steps.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -57,4 +57,4 @@ bool Names::has_own_hash(const std::string& name) {
   return true;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

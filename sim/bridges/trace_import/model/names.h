@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/name.h"
+#include "base/core/name.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 // Any text as a valid label.
 std::string label_for(std::string_view text);
@@ -27,4 +27,4 @@ class Names {
   std::vector<NameId> hashes_;
 };
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -1,8 +1,8 @@
-#include "import/model/operations.h"
+#include "bridges/trace_import/model/operations.h"
 
 #include <algorithm>
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -95,4 +95,4 @@ void Operations::find_cycles(const std::vector<std::size_t>& by_rank) {
     }
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -5,9 +5,9 @@
 #include <map>
 #include <vector>
 
-#include "import/recording.h"
+#include "bridges/trace_import/recording.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 struct Operation {
   TextId service = 0, name = 0;
@@ -50,4 +50,4 @@ class Operations {
   std::map<std::uint64_t, std::size_t> survived_;
 };
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

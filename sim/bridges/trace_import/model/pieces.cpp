@@ -1,8 +1,8 @@
-#include "import/model/pieces.h"
+#include "bridges/trace_import/model/pieces.h"
 
 #include <algorithm>
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -146,4 +146,4 @@ bool are_concurrent(const Cases& cases) {
   return lead >= 0;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "import/model/cases.h"
+#include "bridges/trace_import/model/cases.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 Cases single_calls_of(const Case& one);
 
@@ -30,4 +30,4 @@ Cases pieces_around(const Case& one, std::int64_t label);
 // Whether the cases with several calls mostly have a call open from their first to their last.
 bool are_concurrent(const Cases& cases);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -1,11 +1,11 @@
-#include "import/model/reach.h"
+#include "bridges/trace_import/model/reach.h"
 
 #include <algorithm>
 #include <map>
 
-#include "import/model/requests.h"
+#include "bridges/trace_import/model/requests.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -135,4 +135,4 @@ const Dependency* most_missed(const Shape& shape, const Dependencies& required) 
   return *most > 0 ? &required[most - misses.begin()] : nullptr;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "import/model/shape.h"
+#include "bridges/trace_import/model/shape.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 // A service or an operation that requests reach, directly or not.
 struct Dependency {
@@ -29,4 +29,4 @@ bool reaches(const RecordedCall& call, const Dependency& dependency);
 // The required dependency that a run of the shape would miss most often. Null if it keeps them all.
 const Dependency* most_missed(const Shape& shape, const Dependencies& required);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

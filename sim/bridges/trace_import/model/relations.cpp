@@ -1,9 +1,9 @@
-#include "import/model/relations.h"
+#include "bridges/trace_import/model/relations.h"
 
 #include <algorithm>
 #include <numeric>
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -156,4 +156,4 @@ std::optional<std::size_t> Relations::deciding_label() const {
   return best;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "import/model/cases.h"
+#include "bridges/trace_import/model/cases.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 // Divides labels into parts. With one part, the division has failed.
 struct Cut {
@@ -54,4 +54,4 @@ class Relations {
   double cases_ = 0, complete_ = 0;
 };
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -1,10 +1,10 @@
-#include "import/model/requests.h"
+#include "bridges/trace_import/model/requests.h"
 
 #include <algorithm>
 
-#include "import/model/times.h"
+#include "bridges/trace_import/model/times.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -185,4 +185,4 @@ std::int64_t calls_in(const RecordedCall& call) {
   return count;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

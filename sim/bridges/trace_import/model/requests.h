@@ -4,11 +4,11 @@
 #include <cstdint>
 #include <vector>
 
-#include "import/limits/limits.h"
-#include "import/model/cases.h"
-#include "import/model/operations.h"
+#include "bridges/trace_import/limits/limits.h"
+#include "bridges/trace_import/model/cases.h"
+#include "bridges/trace_import/model/operations.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 // One attempt of a call, as its callee gets it.
 struct Arrival {
@@ -39,4 +39,4 @@ std::int64_t transit_of(const RecordedCall& call);
 // The call and all calls below it.
 std::int64_t calls_in(const RecordedCall& call);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -1,12 +1,12 @@
-#include "import/model/shape.h"
+#include "bridges/trace_import/model/shape.h"
 
 #include <algorithm>
 #include <optional>
 
-#include "import/model/pieces.h"
-#include "import/model/relations.h"
+#include "bridges/trace_import/model/pieces.h"
+#include "bridges/trace_import/model/relations.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -280,4 +280,4 @@ std::int64_t draw_duration(const Shape& shape, RandomStream& random) {
   return makespan(jobs, shape.at_once);
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

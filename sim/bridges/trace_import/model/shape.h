@@ -5,11 +5,11 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/random.h"
-#include "import/model/cases.h"
-#include "import/model/times.h"
+#include "base/core/random.h"
+#include "bridges/trace_import/model/cases.h"
+#include "bridges/trace_import/model/times.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 struct Shape {
   enum class Kind : std::uint8_t { call, sequence, parallel, one_of, repeat };
@@ -30,4 +30,4 @@ Shape find_shape(Cases cases, int splits);
 // How long the shape takes if each choice and each call's duration is drawn independently, as in a run.
 std::int64_t draw_duration(const Shape& shape, RandomStream& random);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -1,11 +1,11 @@
-#include "import/model/sites.h"
+#include "bridges/trace_import/model/sites.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "import/model/times.h"
+#include "bridges/trace_import/model/times.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -113,4 +113,4 @@ std::vector<std::vector<std::size_t>> group_sites(const std::vector<Site>& sites
   return groups;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

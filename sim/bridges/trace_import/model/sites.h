@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "import/model/reach.h"
-#include "import/model/requests.h"
+#include "bridges/trace_import/model/reach.h"
+#include "bridges/trace_import/model/requests.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 // The requests that one step, or a client, sends to one operation.
 struct Site {
@@ -29,4 +29,4 @@ struct Site {
 std::vector<std::vector<std::size_t>> group_sites(const std::vector<Site>& sites,
                                                   const std::vector<std::size_t>& positions, std::size_t most);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -1,9 +1,9 @@
-#include "import/model/steps.h"
+#include "bridges/trace_import/model/steps.h"
 
 #include <algorithm>
 #include <cmath>
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -165,4 +165,4 @@ bool limit_calls(std::vector<DraftStep>& steps) {
   return has_changed;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

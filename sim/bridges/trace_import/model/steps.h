@@ -4,10 +4,10 @@
 #include <functional>
 #include <vector>
 
-#include "import/model/draft.h"
-#include "import/model/shape.h"
+#include "bridges/trace_import/model/draft.h"
+#include "bridges/trace_import/model/shape.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 // `call_step` makes the step for the uses of one call.
 using CallStep = std::function<DraftStep(const std::vector<const Use*>&)>;
@@ -16,4 +16,4 @@ std::vector<DraftStep> steps_of(const Shape& shape, const CallStep& call_step);
 // Shortens the repetitions until the steps cannot make more calls than a handler may. Returns whether it had to.
 bool limit_calls(std::vector<DraftStep>& steps);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

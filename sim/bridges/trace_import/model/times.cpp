@@ -1,12 +1,12 @@
-#include "import/model/times.h"
+#include "bridges/trace_import/model/times.h"
 
 #include <algorithm>
 #include <cmath>
 #include <numeric>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 namespace {
 
@@ -107,4 +107,4 @@ std::vector<std::size_t> ascending_order(const std::vector<std::int64_t>& keys) 
   return order;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "import/model/draft.h"
+#include "bridges/trace_import/model/draft.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 using Times = std::vector<std::int64_t>;
 
@@ -27,4 +27,4 @@ DraftTime summarise(Times times, std::int64_t whole);
 // The positions of the keys in ascending order of key. Equal keys keep their order.
 std::vector<std::size_t> ascending_order(const std::vector<std::int64_t>& keys);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

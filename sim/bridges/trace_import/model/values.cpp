@@ -1,12 +1,12 @@
-#include "import/model/values.h"
+#include "bridges/trace_import/model/values.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 std::string number_yaml(double number) {
   int decimals = 0;
@@ -30,4 +30,4 @@ std::string time_yaml(const DraftTime& time) {
   return text;
 }
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

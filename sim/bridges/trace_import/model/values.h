@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "import/model/draft.h"
+#include "bridges/trace_import/model/draft.h"
 
-namespace orrery::tracing::model {
+namespace orrery::trace_import::model {
 
 // To three significant digits or a whole number, without an exponent.
 std::string number_yaml(double number);
@@ -13,4 +13,4 @@ std::string number_yaml(double number);
 std::string percent_yaml(double share);
 std::string time_yaml(const DraftTime& time);
 
-}  // namespace orrery::tracing::model
+}  // namespace orrery::trace_import::model

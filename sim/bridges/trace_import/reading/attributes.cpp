@@ -1,12 +1,12 @@
-#include "import/reading/attributes.h"
+#include "bridges/trace_import/reading/attributes.h"
 
 #include <limits>
 
-#include "core/flat_table.h"
-#include "core/hash.h"
-#include "text/words.h"
+#include "base/core/flat_table.h"
+#include "base/core/hash.h"
+#include "base/text/words.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -95,4 +95,4 @@ void Attributes::offer(Attribute attribute, Ranked value) {
   if (!value.text.empty() && (kept.text.empty() || value.rank < kept.rank)) kept = value;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -7,7 +7,7 @@
 #include <span>
 #include <string_view>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 enum class Attribute : std::uint8_t {
   service,
@@ -78,4 +78,4 @@ class Attributes {
   std::array<Ranked, static_cast<std::size_t>(Attribute::trace_state) + 1> values_ = {};
 };
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

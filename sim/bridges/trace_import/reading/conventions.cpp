@@ -1,13 +1,13 @@
-#include "import/reading/conventions.h"
+#include "bridges/trace_import/reading/conventions.h"
 
 #include <charconv>
 
-#include "import/reading/names.h"
-#include "text/ascii.h"
-#include "text/decimal.h"
-#include "text/words.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
+#include "base/text/words.h"
+#include "bridges/trace_import/reading/names.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -355,4 +355,4 @@ SpanProcess describe_process(const Attributes& attributes, TextTable& texts) {
           texts.add(safe_name(attributes[Attribute::service_namespace])), instance.empty() ? 0 : hash32(instance)};
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -3,11 +3,11 @@
 
 #include <string_view>
 
-#include "import/reading/attributes.h"
-#include "import/reading/text_table.h"
-#include "import/spans.h"
+#include "bridges/trace_import/reading/attributes.h"
+#include "bridges/trace_import/reading/text_table.h"
+#include "bridges/trace_import/spans.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // Sets all but the span's ids, times and service. Its links must have been read.
 void describe_span(Span& span, std::string_view name, const Attributes& attributes, TextTable& texts);
@@ -20,4 +20,4 @@ SpanProcess describe_process(const Attributes& attributes, TextTable& texts);
 
 bool mentions_timeout(std::string_view text);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

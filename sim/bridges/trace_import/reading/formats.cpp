@@ -1,11 +1,11 @@
-#include "import/reading/formats.h"
+#include "bridges/trace_import/reading/formats.h"
 
 #include <charconv>
 
-#include "text/ascii.h"
-#include "text/decimal.h"
+#include "base/text/ascii.h"
+#include "base/text/decimal.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -199,4 +199,4 @@ bool is_zipkin_v1_span(JsonValue object) {
   return object["binaryAnnotations"] || object["annotations"].first()["endpoint"];
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -6,10 +6,10 @@
 
 #include <tl/expected.hpp>
 
-#include "import/reading/conventions.h"
-#include "import/reading/json_tree.h"
+#include "bridges/trace_import/reading/conventions.h"
+#include "bridges/trace_import/reading/json_tree.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // The error says what is wrong with the span.
 using ParsedSpan = tl::expected<Span, std::string_view>;
@@ -22,4 +22,4 @@ SpanProcess parse_jaeger_process(JsonValue process, TextTable& texts);
 ParsedSpan parse_zipkin_span(JsonValue object, TextTable& texts);
 bool is_zipkin_v1_span(JsonValue object);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,11 +1,11 @@
-#include "import/reading/json_tree.h"
+#include "bridges/trace_import/reading/json_tree.h"
 
 #include <iterator>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -147,4 +147,4 @@ JsonOutcome read_json_value(TextStream& stream, JsonObjectReader& reader) {
   return outcome;
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

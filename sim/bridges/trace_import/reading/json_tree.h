@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "import/reading/text_stream.h"
+#include "bridges/trace_import/reading/text_stream.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // The nodes are in document order, so the descendants of a node follow it.
 struct JsonNode {
@@ -60,4 +60,4 @@ struct JsonOutcome {
 // Reads one value from the stream.
 JsonOutcome read_json_value(TextStream& stream, JsonObjectReader& reader);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,12 +1,12 @@
-#include "import/reading/names.h"
+#include "bridges/trace_import/reading/names.h"
 
 #include <algorithm>
 
-#include "text/ascii.h"
-#include "text/text_encoding.h"
-#include "text/words.h"
+#include "base/text/ascii.h"
+#include "base/text/text_encoding.h"
+#include "base/text/words.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -295,4 +295,4 @@ bool is_generic_name(std::string_view name) {
   });
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

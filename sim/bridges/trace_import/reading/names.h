@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 inline constexpr std::string_view kIdPlaceholder = "{id}";
 inline constexpr std::string_view kKeyValueStores = "memcache memcached redis valkey";
@@ -41,4 +41,4 @@ bool is_http_method(std::string_view word);
 // True for a name such as "GET", "HTTP POST" or "/*".
 bool is_generic_name(std::string_view name);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

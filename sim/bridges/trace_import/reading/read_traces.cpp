@@ -1,14 +1,14 @@
-#include "import/reading/read_traces.h"
+#include "bridges/trace_import/reading/read_traces.h"
 
 #include <filesystem>
 
 #include <fmt/format.h>
 
-#include "import/reading/span_collector.h"
-#include "text/decimal.h"
-#include "text/safe_text.h"
+#include "base/text/decimal.h"
+#include "base/text/safe_text.h"
+#include "bridges/trace_import/reading/span_collector.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -175,4 +175,4 @@ tl::expected<SpanSet, std::string> read_traces(const std::vector<TraceFile>& fil
   return reader.finish();
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -10,9 +10,9 @@
 
 #include <tl/expected.hpp>
 
-#include "import/spans.h"
+#include "bridges/trace_import/spans.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 struct TraceFile {
   std::string name;
@@ -34,4 +34,4 @@ struct ReadOptions {
 // The spans of all files. An error is a whole message that is safe for a terminal: "FILE:LINE:COLUMN: ...".
 tl::expected<SpanSet, std::string> read_traces(const std::vector<TraceFile>& files, const ReadOptions& options = {});
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,12 +1,12 @@
-#include "import/reading/span_collector.h"
+#include "bridges/trace_import/reading/span_collector.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "import/reading/names.h"
+#include "bridges/trace_import/reading/names.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 bool SpanCollector::take(JsonValue object, bool is_cut) {
   const std::string_view key = object.key();
@@ -99,4 +99,4 @@ void SpanCollector::finish_group(bool is_cut) {
   waiting_.clear();
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "import/reading/formats.h"
-#include "import/reading/tallies.h"
+#include "bridges/trace_import/reading/formats.h"
+#include "bridges/trace_import/reading/tallies.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 // What all files so far have given.
 struct CollectedSpans {
@@ -47,4 +47,4 @@ class SpanCollector final : public JsonObjectReader {
   bool has_foreign_object_ = false;
 };
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

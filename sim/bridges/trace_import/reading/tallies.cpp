@@ -1,10 +1,10 @@
-#include "import/reading/tallies.h"
+#include "bridges/trace_import/reading/tallies.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -101,4 +101,4 @@ std::string call_name(std::string_view caller, std::string_view service, std::st
                      operation);
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

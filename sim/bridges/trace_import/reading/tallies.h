@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "import/spans.h"
+#include "bridges/trace_import/spans.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 enum class Mess : std::uint8_t {
   cut_files,
@@ -96,4 +96,4 @@ class Tallies {
 // "web → cart: List". An empty caller or operation is omitted.
 std::string call_name(std::string_view caller, std::string_view service, std::string_view operation);
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,4 +1,4 @@
-#include "import/reading/text_stream.h"
+#include "bridges/trace_import/reading/text_stream.h"
 
 #include <cerrno>
 #include <cstring>
@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "text/text_encoding.h"
+#include "base/text/text_encoding.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 namespace {
 
@@ -115,4 +115,4 @@ void TextStream::convert_utf16() {
   block_ = decode_text(std::move(units));
 }
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

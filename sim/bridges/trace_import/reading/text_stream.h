@@ -9,10 +9,10 @@
 #include <string>
 #include <string_view>
 
-#include "import/reading/read_traces.h"
-#include "input/gzip.h"
+#include "base/input/gzip.h"
+#include "bridges/trace_import/reading/read_traces.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 class TextStream {
  public:
@@ -73,4 +73,4 @@ class TextStream {
   std::string failure_;
 };
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -5,11 +5,11 @@
 #include <string_view>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/hash.h"
-#include "import/spans.h"
+#include "base/core/flat_table.h"
+#include "base/core/hash.h"
+#include "bridges/trace_import/spans.h"
 
-namespace orrery::tracing {
+namespace orrery::trace_import {
 
 class TextTable {
  public:
@@ -42,4 +42,4 @@ class TextTable {
   FlatTable<TextId> ids_;
 };
 
-}  // namespace orrery::tracing
+}  // namespace orrery::trace_import

@@ -1,4 +1,4 @@
-#include "services/calls/breaker/breaker.h"
+#include "parts/calls/breaker/breaker.h"
 
 #include <utility>
 

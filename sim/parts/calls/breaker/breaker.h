@@ -12,10 +12,10 @@
 #include <optional>
 #include <variant>
 
-#include "services/calls/breaker/breaker_hystrix.h"
-#include "services/calls/breaker/breaker_resilience4j.h"
-#include "services/calls/breaker/breaker_settings.h"
-#include "services/calls/breaker/breaker_state.h"
+#include "parts/calls/breaker/breaker_hystrix.h"
+#include "parts/calls/breaker/breaker_resilience4j.h"
+#include "parts/calls/breaker/breaker_settings.h"
+#include "parts/calls/breaker/breaker_state.h"
 
 namespace orrery {
 

@@ -1,9 +1,9 @@
-#include "services/calls/breaker/breaker_board.h"
+#include "parts/calls/breaker/breaker_board.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "services/calls/breaker/breaker_events.h"
+#include "base/core/check.h"
+#include "parts/calls/breaker/breaker_events.h"
 
 namespace orrery {
 

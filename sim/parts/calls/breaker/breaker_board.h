@@ -8,8 +8,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/context.h"
-#include "services/calls/breaker/breaker.h"
+#include "base/core/context.h"
+#include "parts/calls/breaker/breaker.h"
 
 namespace orrery {
 

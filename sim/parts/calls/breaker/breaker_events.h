@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::calls {
 

@@ -1,11 +1,11 @@
-#include "services/calls/breaker/breaker_history.h"
+#include "parts/calls/breaker/breaker_history.h"
 
 #include <algorithm>
 #include <iterator>
 #include <optional>
 
-#include "core/check.h"
-#include "services/calls/caller_resets.h"
+#include "base/core/check.h"
+#include "parts/calls/caller_resets.h"
 
 namespace orrery {
 

@@ -13,9 +13,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/sink.h"
-#include "services/calls/breaker/breaker_state.h"
-#include "services/calls/breaker/reached_rates.h"
+#include "base/core/sink.h"
+#include "parts/calls/breaker/breaker_state.h"
+#include "parts/calls/breaker/reached_rates.h"
 
 namespace orrery {
 

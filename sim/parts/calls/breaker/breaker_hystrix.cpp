@@ -1,8 +1,8 @@
-#include "services/calls/breaker/breaker_hystrix.h"
+#include "parts/calls/breaker/breaker_hystrix.h"
 
 #include <utility>
 
-#include "services/protocol/ticks.h"
+#include "parts/protocol/ticks.h"
 
 namespace orrery {
 

@@ -12,8 +12,8 @@
 #include <optional>
 #include <utility>
 
-#include "services/calls/breaker/breaker_settings.h"
-#include "services/calls/breaker/breaker_state.h"
+#include "parts/calls/breaker/breaker_settings.h"
+#include "parts/calls/breaker/breaker_state.h"
 
 namespace orrery {
 

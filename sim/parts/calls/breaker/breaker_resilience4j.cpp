@@ -1,9 +1,9 @@
-#include "services/calls/breaker/breaker_resilience4j.h"
+#include "parts/calls/breaker/breaker_resilience4j.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 namespace {

@@ -1,10 +1,10 @@
-#include "services/calls/breaker/breaker_settings.h"
+#include "parts/calls/breaker/breaker_settings.h"
 
 #include <string_view>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 namespace {

@@ -10,8 +10,8 @@
 #include <span>
 #include <string>
 
-#include "core/parameters.h"
-#include "services/calls/policies/failure.h"
+#include "base/core/parameters.h"
+#include "parts/calls/policies/failure.h"
 
 namespace orrery {
 

@@ -1,6 +1,6 @@
-#include "services/calls/breaker/breaker_state.h"
+#include "parts/calls/breaker/breaker_state.h"
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -10,8 +10,8 @@
 #include <functional>
 #include <string_view>
 
-#include "core/time.h"
-#include "services/calls/breaker/call_window.h"
+#include "base/core/time.h"
+#include "parts/calls/breaker/call_window.h"
 
 namespace orrery {
 

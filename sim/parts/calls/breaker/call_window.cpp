@@ -1,8 +1,8 @@
-#include "services/calls/breaker/call_window.h"
+#include "parts/calls/breaker/call_window.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

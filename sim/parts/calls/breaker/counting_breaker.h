@@ -1,8 +1,8 @@
 // The textbook breaker: resilience4j's rules, one for each called group, over a fixed number of recent calls.
 #pragma once
 
-#include "core/parameters.h"
-#include "services/calls/breaker/breaker_settings.h"
+#include "base/core/parameters.h"
+#include "parts/calls/breaker/breaker_settings.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
-#include "services/calls/breaker/reached_rates.h"
+#include "parts/calls/breaker/reached_rates.h"
 
 #include <fmt/format.h>
 
-#include "core/name.h"
-#include "services/calls/call_events.h"
-#include "text/percent.h"
+#include "base/core/name.h"
+#include "base/text/percent.h"
+#include "parts/calls/call_events.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/record.h"
+#include "base/core/record.h"
 
 namespace orrery {
 

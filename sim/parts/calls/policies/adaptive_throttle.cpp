@@ -1,4 +1,4 @@
-#include "services/calls/policies/adaptive_throttle.h"
+#include "parts/calls/policies/adaptive_throttle.h"
 
 #include <algorithm>
 

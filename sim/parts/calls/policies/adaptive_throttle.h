@@ -6,9 +6,9 @@
 
 #include <cstdint>
 
-#include "core/random.h"
-#include "services/calls/policies/rolling_counts.h"
-#include "services/calls/policies/rows.h"
+#include "base/core/random.h"
+#include "parts/calls/policies/rolling_counts.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "services/calls/policies/balance_least_request.h"
+#include "parts/calls/policies/balance_least_request.h"
 
 #include <sleef.h>
 

@@ -1,4 +1,4 @@
-#include "services/calls/policies/balance_ring_random.h"
+#include "parts/calls/policies/balance_ring_random.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "services/calls/policies/balancer.h"
+#include "parts/calls/policies/balancer.h"
 
 namespace orrery {
 

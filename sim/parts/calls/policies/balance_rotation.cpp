@@ -1,4 +1,4 @@
-#include "services/calls/policies/balance_rotation.h"
+#include "parts/calls/policies/balance_rotation.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "services/calls/policies/balance_skipping.h"
+#include "parts/calls/policies/balance_skipping.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "services/calls/policies/balance_rotation.h"
+#include "parts/calls/policies/balance_rotation.h"
 
 namespace orrery {
 

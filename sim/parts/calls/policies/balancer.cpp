@@ -1,18 +1,18 @@
-#include "services/calls/policies/balancer.h"
+#include "parts/calls/policies/balancer.h"
 
 #include <algorithm>
 #include <array>
 
 #include <xxhash.h>
 
-#include "core/check.h"
-#include "services/calls/policies/balance_hashed.h"
-#include "services/calls/policies/balance_least_request.h"
-#include "services/calls/policies/balance_ring_random.h"
-#include "services/calls/policies/balance_rotation.h"
-#include "services/calls/policies/balance_skipping.h"
-#include "services/calls/policies/hash_ring.h"
-#include "services/calls/policies/maglev_table.h"
+#include "base/core/check.h"
+#include "parts/calls/policies/balance_hashed.h"
+#include "parts/calls/policies/balance_least_request.h"
+#include "parts/calls/policies/balance_ring_random.h"
+#include "parts/calls/policies/balance_rotation.h"
+#include "parts/calls/policies/balance_skipping.h"
+#include "parts/calls/policies/hash_ring.h"
+#include "parts/calls/policies/maglev_table.h"
 
 namespace orrery {
 

@@ -9,10 +9,10 @@
 #include <span>
 #include <string_view>
 
-#include "core/form.h"
-#include "core/random.h"
-#include "core/time.h"
-#include "services/calls/policies/host_set.h"
+#include "base/core/form.h"
+#include "base/core/random.h"
+#include "base/core/time.h"
+#include "parts/calls/policies/host_set.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
-#include "services/calls/policies/bulkhead.h"
+#include "parts/calls/policies/bulkhead.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

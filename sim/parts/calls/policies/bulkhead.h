@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "services/calls/policies/rows.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery {
 

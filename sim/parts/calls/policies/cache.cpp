@@ -1,4 +1,4 @@
-#include "services/calls/policies/cache.h"
+#include "parts/calls/policies/cache.h"
 
 namespace orrery {
 

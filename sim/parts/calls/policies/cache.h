@@ -7,10 +7,10 @@
 #include <set>
 #include <utility>
 
-#include "core/check.h"
-#include "core/context.h"
-#include "core/flat_table.h"
-#include "services/calls/policies/rows.h"
+#include "base/core/check.h"
+#include "base/core/context.h"
+#include "base/core/flat_table.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery {
 

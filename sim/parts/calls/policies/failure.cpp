@@ -1,4 +1,4 @@
-#include "services/calls/policies/failure.h"
+#include "parts/calls/policies/failure.h"
 
 #include <algorithm>
 #include <array>
@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/value_text.h"
-#include "text/words.h"
+#include "base/core/check.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
 
 namespace orrery {
 

@@ -1,12 +1,12 @@
-#include "services/calls/policies/hash_ring.h"
+#include "parts/calls/policies/hash_ring.h"
 
 #include <algorithm>
 #include <limits>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "services/calls/policies/balancer.h"
+#include "base/core/check.h"
+#include "parts/calls/policies/balancer.h"
 
 namespace orrery {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "services/calls/policies/host_set.h"
+#include "parts/calls/policies/host_set.h"
 
 namespace orrery {
 

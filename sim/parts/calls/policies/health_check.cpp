@@ -1,4 +1,4 @@
-#include "services/calls/policies/health_check.h"
+#include "parts/calls/policies/health_check.h"
 
 namespace orrery {
 

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "services/calls/policies/rows.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery {
 

@@ -1,8 +1,8 @@
-#include "services/calls/policies/hedge.h"
+#include "parts/calls/policies/hedge.h"
 
 #include <fmt/format.h>
 
-#include "services/calls/policies/parts.h"
+#include "parts/calls/policies/parts.h"
 
 namespace orrery {
 

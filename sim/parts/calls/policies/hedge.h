@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-#include "services/calls/policies/rows.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery {
 
@@ -42,7 +42,7 @@ class HedgeAllowance {
 };
 
 // One attempt, whose first try is sent. The hedges that join it are tries like the first: its end is the first good
-// answer, or the failure of the last of them that is under way (services/calls/caller.h).
+// answer, or the failure of the last of them that is under way (parts/calls/caller.h).
 class HedgedAttempt {
  public:
   explicit HedgedAttempt(const HedgeSettings& settings) : hedges_left_(settings.hedges_max) {}

@@ -12,7 +12,7 @@
 #include <functional>
 #include <set>
 
-#include "services/calls/policies/balancer.h"
+#include "parts/calls/policies/balancer.h"
 
 namespace orrery {
 

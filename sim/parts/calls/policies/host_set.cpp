@@ -1,12 +1,12 @@
-#include "services/calls/policies/host_set.h"
+#include "parts/calls/policies/host_set.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "services/calls/policies/parts.h"
+#include "base/core/check.h"
+#include "parts/calls/policies/parts.h"
 
 namespace orrery {
 

@@ -20,8 +20,8 @@
 #include <boost/container/flat_map.hpp>
 #include <boost/container/flat_set.hpp>
 
-#include "core/flat_table.h"
-#include "services/calls/policies/rows.h"
+#include "base/core/flat_table.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery {
 

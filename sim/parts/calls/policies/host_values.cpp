@@ -1,4 +1,4 @@
-#include "services/calls/policies/host_values.h"
+#include "parts/calls/policies/host_values.h"
 
 #include <algorithm>
 #include <optional>
@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "text/words.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
 
 namespace orrery {
 

@@ -1,12 +1,12 @@
-#include "services/calls/policies/isolation.h"
+#include "parts/calls/policies/isolation.h"
 
 #include <algorithm>
 #include <span>
 
 #include <fmt/format.h>
 
-#include "services/calls/policy_order.h"
-#include "services/protocol/timer_key.h"
+#include "parts/calls/policy_order.h"
+#include "parts/protocol/timer_key.h"
 
 namespace orrery {
 

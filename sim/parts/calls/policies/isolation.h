@@ -15,9 +15,9 @@
 #include <string>
 #include <vector>
 
-#include "core/context.h"
-#include "core/flat_table.h"
-#include "services/calls/policies/rows.h"
+#include "base/core/context.h"
+#include "base/core/flat_table.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery {
 

@@ -1,11 +1,11 @@
-#include "services/calls/policies/maglev_table.h"
+#include "parts/calls/policies/maglev_table.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "services/calls/policies/balancer.h"
+#include "base/core/check.h"
+#include "parts/calls/policies/balancer.h"
 
 namespace orrery {
 

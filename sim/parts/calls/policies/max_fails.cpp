@@ -1,6 +1,6 @@
-#include "services/calls/policies/max_fails.h"
+#include "parts/calls/policies/max_fails.h"
 
-#include "services/protocol/ticks.h"
+#include "parts/protocol/ticks.h"
 
 namespace orrery {
 

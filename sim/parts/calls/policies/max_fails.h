@@ -8,7 +8,7 @@
 
 #include <boost/container/flat_map.hpp>
 
-#include "services/calls/policies/outlier_detection.h"
+#include "parts/calls/policies/outlier_detection.h"
 
 namespace orrery {
 

@@ -1,11 +1,11 @@
-#include "services/calls/policies/outlier_detection.h"
+#include "parts/calls/policies/outlier_detection.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "services/calls/policies/parts.h"
+#include "parts/calls/policies/parts.h"
 
 namespace orrery {
 

@@ -15,8 +15,8 @@
 
 #include <boost/container/flat_map.hpp>
 
-#include "services/calls/policies/host_set.h"
-#include "services/calls/policies/rows.h"
+#include "parts/calls/policies/host_set.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery {
 

@@ -1,9 +1,9 @@
-#include "services/calls/policies/rate_limit.h"
+#include "parts/calls/policies/rate_limit.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

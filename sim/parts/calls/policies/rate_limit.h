@@ -10,8 +10,8 @@
 #include <optional>
 #include <variant>
 
-#include "core/form.h"
-#include "services/calls/policies/rows.h"
+#include "base/core/form.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "services/calls/policies/retry_budget.h"
+#include "parts/calls/policies/retry_budget.h"
 
 #include <algorithm>
 #include <limits>
@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "services/calls/policies/parts.h"
+#include "base/core/check.h"
+#include "parts/calls/policies/parts.h"
 
 namespace orrery {
 

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/check.h"
-#include "core/time.h"
+#include "base/core/check.h"
+#include "base/core/time.h"
 
 namespace orrery {
 

@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "core/parameters.h"
+#include "base/core/parameters.h"
 
 namespace orrery {
 

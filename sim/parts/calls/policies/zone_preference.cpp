@@ -1,4 +1,4 @@
-#include "services/calls/policies/zone_preference.h"
+#include "parts/calls/policies/zone_preference.h"
 
 #include <fmt/format.h>
 

@@ -4,7 +4,7 @@
 // Deviation: Envoy's priority levels move a part of the traffic away as soon as a zone is less than 72% healthy.
 #pragma once
 
-#include "services/calls/policies/balancer.h"
+#include "parts/calls/policies/balancer.h"
 
 namespace orrery {
 

@@ -4,8 +4,8 @@
 #include <set>
 #include <string>
 
-#include "program/checks/response_checker.h"
-#include "services/protocol/service_events.h"
+#include "parts/program/checks/response_checker.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery {
 

@@ -1,11 +1,11 @@
-#include "program/checks/ordered_delivery.h"
+#include "parts/program/checks/ordered_delivery.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery {
 

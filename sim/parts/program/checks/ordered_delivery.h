@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "program/checks/response_checker.h"
-#include "services/data/commit_history.h"
+#include "parts/data/commit_history.h"
+#include "parts/program/checks/response_checker.h"
 
 namespace orrery {
 

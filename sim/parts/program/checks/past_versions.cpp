@@ -1,10 +1,10 @@
-#include "program/checks/past_versions.h"
+#include "parts/program/checks/past_versions.h"
 
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery {
 

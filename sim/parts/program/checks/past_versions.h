@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "program/checks/response_checker.h"
+#include "parts/program/checks/response_checker.h"
 
 namespace orrery {
 

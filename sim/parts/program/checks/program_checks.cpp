@@ -1,15 +1,15 @@
-#include "program/checks/program_checks.h"
+#include "parts/program/checks/program_checks.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "kit/linearizability.h"
-#include "program/checks/backed_responses.h"
-#include "program/checks/ordered_delivery.h"
-#include "program/checks/past_versions.h"
-#include "program/checks/stored_values.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "parts/kit/linearizability.h"
+#include "parts/program/checks/backed_responses.h"
+#include "parts/program/checks/ordered_delivery.h"
+#include "parts/program/checks/past_versions.h"
+#include "parts/program/checks/stored_values.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

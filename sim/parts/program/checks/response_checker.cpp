@@ -1,8 +1,8 @@
-#include "program/checks/response_checker.h"
+#include "parts/program/checks/response_checker.h"
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery {
 

@@ -7,9 +7,9 @@
 #include <string>
 #include <utility>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "kit/node_kind.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

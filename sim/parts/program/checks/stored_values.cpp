@@ -1,10 +1,10 @@
-#include "program/checks/stored_values.h"
+#include "parts/program/checks/stored_values.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
+#include "parts/kit/client_records.h"
 
 namespace orrery {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "program/checks/response_checker.h"
-#include "services/data/commit_history.h"
+#include "parts/data/commit_history.h"
+#include "parts/program/checks/response_checker.h"
 
 namespace orrery {
 

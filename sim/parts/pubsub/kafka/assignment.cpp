@@ -1,9 +1,9 @@
-#include "patterns/publish_subscribe/kafka/assignment.h"
+#include "parts/pubsub/kafka/assignment.h"
 
 #include <algorithm>
 
-#include "core/check.h"
-#include "patterns/publish_subscribe/kafka/sticky_assignment.h"
+#include "base/core/check.h"
+#include "parts/pubsub/kafka/sticky_assignment.h"
 
 namespace orrery::pubsub {
 namespace {

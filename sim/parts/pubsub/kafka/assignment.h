@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/name.h"
+#include "base/core/name.h"
 
 namespace orrery::pubsub {
 

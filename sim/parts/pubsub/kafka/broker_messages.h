@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "core/message.h"
-#include "patterns/publish_subscribe/kafka/group_coordinator.h"
-#include "patterns/publish_subscribe/kafka/leadership.h"
-#include "patterns/publish_subscribe/kafka/partition_log.h"
+#include "base/core/message.h"
+#include "parts/pubsub/kafka/group_coordinator.h"
+#include "parts/pubsub/kafka/leadership.h"
+#include "parts/pubsub/kafka/partition_log.h"
 
 namespace orrery::pubsub {
 

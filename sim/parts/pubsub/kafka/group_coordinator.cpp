@@ -1,4 +1,4 @@
-#include "patterns/publish_subscribe/kafka/group_coordinator.h"
+#include "parts/pubsub/kafka/group_coordinator.h"
 
 #include <algorithm>
 #include <utility>

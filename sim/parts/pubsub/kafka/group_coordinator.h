@@ -17,8 +17,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/time.h"
-#include "patterns/publish_subscribe/kafka/assignment.h"
+#include "base/core/time.h"
+#include "parts/pubsub/kafka/assignment.h"
 
 namespace orrery::pubsub {
 

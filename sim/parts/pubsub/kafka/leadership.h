@@ -4,7 +4,7 @@
 #include <bit>
 #include <cstdint>
 
-#include "services/events/partition_placement.h"
+#include "parts/events/partition_placement.h"
 
 namespace orrery::pubsub {
 

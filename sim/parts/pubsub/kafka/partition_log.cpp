@@ -1,10 +1,10 @@
-#include "patterns/publish_subscribe/kafka/partition_log.h"
+#include "parts/pubsub/kafka/partition_log.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/check.h"
-#include "core/log_compaction.h"
+#include "base/core/check.h"
+#include "base/core/log_compaction.h"
 
 namespace orrery::pubsub {
 

@@ -11,8 +11,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "patterns/publish_subscribe/kafka/producer_states.h"
-#include "patterns/publish_subscribe/message_batch.h"
+#include "parts/pubsub/kafka/producer_states.h"
+#include "parts/pubsub/message_batch.h"
 
 namespace orrery::pubsub {
 
@@ -33,7 +33,7 @@ class PartitionLog {
 
   // Of an empty log: reads the batches that its owner has appended to `name`.
   void recover(const Storage& storage, Name name);
-  // Frees durable batches that end before `needed`, here and in `name` (core/log_compaction.h), and returns them. It
+  // Frees durable batches that end before `needed`, here and in `name` (base/core/log_compaction.h), and returns them. It
   // stops at the batch of a request, which a retry can ask for at any time.
   std::vector<BatchPtr> compact(Storage& storage, Name name, Offset needed);
   bool is_worth_compacting(Offset needed) const { return needed - compacted_to() >= kCompactedAtOnce; }

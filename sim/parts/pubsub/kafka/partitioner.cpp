@@ -1,9 +1,9 @@
-#include "patterns/publish_subscribe/kafka/partitioner.h"
+#include "parts/pubsub/kafka/partitioner.h"
 
 #include <charconv>
 #include <cstddef>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::pubsub {
 

@@ -1,15 +1,15 @@
-#include "patterns/publish_subscribe/kafka/producer.h"
+#include "parts/pubsub/kafka/producer.h"
 
 #include <algorithm>
 #include <limits>
 #include <utility>
 
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/kafka/partitioner.h"
-#include "patterns/publish_subscribe/publishing.h"
-#include "services/calls/policies/failure.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
+#include "parts/calls/policies/failure.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/kafka/partitioner.h"
+#include "parts/pubsub/publishing.h"
 
 namespace orrery::pubsub {
 namespace {

@@ -20,15 +20,15 @@
 #include <string>
 #include <vector>
 
-#include "core/context.h"
-#include "core/message_size.h"
-#include "core/parameters.h"
-#include "core/span.h"
-#include "kit/system_graph.h"
-#include "patterns/publish_subscribe/kafka/broker_messages.h"
-#include "patterns/publish_subscribe/kafka/topic_view.h"
-#include "patterns/publish_subscribe/kafka/transaction_client.h"
-#include "services/calls/retry.h"
+#include "base/core/context.h"
+#include "base/core/message_size.h"
+#include "base/core/parameters.h"
+#include "base/core/span.h"
+#include "parts/calls/retry.h"
+#include "parts/kit/system_graph.h"
+#include "parts/pubsub/kafka/broker_messages.h"
+#include "parts/pubsub/kafka/topic_view.h"
+#include "parts/pubsub/kafka/transaction_client.h"
 
 namespace orrery::pubsub {
 

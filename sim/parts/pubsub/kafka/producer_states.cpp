@@ -1,4 +1,4 @@
-#include "patterns/publish_subscribe/kafka/producer_states.h"
+#include "parts/pubsub/kafka/producer_states.h"
 
 #include <limits>
 #include <utility>

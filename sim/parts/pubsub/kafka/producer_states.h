@@ -7,7 +7,7 @@
 #include <map>
 #include <optional>
 
-#include "patterns/publish_subscribe/message_batch.h"
+#include "parts/pubsub/message_batch.h"
 
 namespace orrery::pubsub {
 

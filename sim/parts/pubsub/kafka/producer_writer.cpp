@@ -1,7 +1,7 @@
-#include "patterns/publish_subscribe/kafka/producer_writer.h"
+#include "parts/pubsub/kafka/producer_writer.h"
 
-#include "kit/node_kind.h"
-#include "patterns/publish_subscribe/kafka/producer.h"
+#include "parts/kit/node_kind.h"
+#include "parts/pubsub/kafka/producer.h"
 
 namespace orrery::pubsub {
 namespace {

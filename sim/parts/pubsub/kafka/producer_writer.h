@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "services/events/topic_writer.h"
+#include "parts/events/topic_writer.h"
 
 namespace orrery::pubsub {
 

@@ -1,11 +1,11 @@
-#include "patterns/publish_subscribe/kafka/sticky_assignment.h"
+#include "parts/pubsub/kafka/sticky_assignment.h"
 
 #include <algorithm>
 #include <deque>
 #include <iterator>
 #include <utility>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::pubsub {
 namespace {

@@ -2,7 +2,7 @@
 // topics share them out in one pass; otherwise partitions move one by one as long as that makes the shares more even.
 #pragma once
 
-#include "patterns/publish_subscribe/kafka/assignment.h"
+#include "parts/pubsub/kafka/assignment.h"
 
 namespace orrery::pubsub {
 

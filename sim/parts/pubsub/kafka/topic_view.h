@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/context.h"
-#include "patterns/publish_subscribe/kafka/broker_messages.h"
+#include "base/core/context.h"
+#include "parts/pubsub/kafka/broker_messages.h"
 
 namespace orrery::pubsub {
 

@@ -1,4 +1,4 @@
-#include "patterns/publish_subscribe/kafka/transaction_client.h"
+#include "parts/pubsub/kafka/transaction_client.h"
 
 #include <utility>
 

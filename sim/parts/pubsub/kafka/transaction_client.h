@@ -11,9 +11,9 @@
 #include <set>
 #include <string>
 
-#include "core/context.h"
-#include "patterns/publish_subscribe/kafka/broker_messages.h"
-#include "patterns/publish_subscribe/kafka/topic_view.h"
+#include "base/core/context.h"
+#include "parts/pubsub/kafka/broker_messages.h"
+#include "parts/pubsub/kafka/topic_view.h"
 
 namespace orrery::pubsub {
 

@@ -1,4 +1,4 @@
-#include "patterns/publish_subscribe/mqtt/mqtt_adapters.h"
+#include "parts/pubsub/mqtt/mqtt_adapters.h"
 
 #include <deque>
 #include <set>
@@ -6,12 +6,12 @@
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
-#include "patterns/publish_subscribe/kafka/producer.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_connection.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "patterns/publish_subscribe/mqtt/topic_filter.h"
-#include "services/data/journal.h"
+#include "parts/data/journal.h"
+#include "parts/kit/node_kind.h"
+#include "parts/pubsub/kafka/producer.h"
+#include "parts/pubsub/mqtt/mqtt_connection.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
+#include "parts/pubsub/mqtt/topic_filter.h"
 
 namespace orrery::pubsub {
 

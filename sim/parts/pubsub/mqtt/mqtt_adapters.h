@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "services/events/event_reader.h"
-#include "services/events/topic_writer.h"
+#include "parts/events/event_reader.h"
+#include "parts/events/topic_writer.h"
 
 namespace orrery::pubsub {
 

@@ -1,13 +1,13 @@
-#include "patterns/publish_subscribe/mqtt/mqtt_connection.h"
+#include "parts/pubsub/mqtt/mqtt_connection.h"
 
 #include <algorithm>
 #include <memory>
 #include <utility>
 
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/protocol/ticks.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/protocol/ticks.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
 
 namespace orrery::pubsub {
 

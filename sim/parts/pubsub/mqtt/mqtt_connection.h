@@ -9,9 +9,9 @@
 #include <map>
 #include <string>
 
-#include "core/context.h"
-#include "core/span.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_messages.h"
+#include "base/core/context.h"
+#include "base/core/span.h"
+#include "parts/pubsub/mqtt/mqtt_messages.h"
 
 namespace orrery::pubsub {
 

@@ -1,7 +1,7 @@
 // What an MQTT broker and its clients show of themselves.
 #pragma once
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::pubsub {
 

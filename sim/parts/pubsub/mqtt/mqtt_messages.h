@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <memory>
 
-#include "core/message.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_sessions.h"
+#include "base/core/message.h"
+#include "parts/pubsub/mqtt/mqtt_sessions.h"
 
 namespace orrery::pubsub {
 

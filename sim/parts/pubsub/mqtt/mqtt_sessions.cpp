@@ -1,9 +1,9 @@
-#include "patterns/publish_subscribe/mqtt/mqtt_sessions.h"
+#include "parts/pubsub/mqtt/mqtt_sessions.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "patterns/publish_subscribe/mqtt/topic_filter.h"
+#include "parts/pubsub/mqtt/topic_filter.h"
 
 namespace orrery::pubsub {
 

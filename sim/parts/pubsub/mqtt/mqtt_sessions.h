@@ -21,9 +21,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/time.h"
-#include "patterns/publish_subscribe/mqtt/retained_messages.h"
-#include "patterns/publish_subscribe/mqtt/topic_tree.h"
+#include "base/core/time.h"
+#include "parts/pubsub/mqtt/retained_messages.h"
+#include "parts/pubsub/mqtt/topic_tree.h"
 
 namespace orrery::pubsub {
 

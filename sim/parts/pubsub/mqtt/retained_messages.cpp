@@ -1,8 +1,8 @@
-#include "patterns/publish_subscribe/mqtt/retained_messages.h"
+#include "parts/pubsub/mqtt/retained_messages.h"
 
 #include <algorithm>
 
-#include "patterns/publish_subscribe/mqtt/topic_filter.h"
+#include "parts/pubsub/mqtt/topic_filter.h"
 
 namespace orrery::pubsub {
 

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "services/data/state_machine.h"
+#include "parts/data/state_machine.h"
 
 namespace orrery::pubsub {
 

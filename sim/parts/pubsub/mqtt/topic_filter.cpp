@@ -1,4 +1,4 @@
-#include "patterns/publish_subscribe/mqtt/topic_filter.h"
+#include "parts/pubsub/mqtt/topic_filter.h"
 
 #include <cstddef>
 

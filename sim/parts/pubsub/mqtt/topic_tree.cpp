@@ -1,8 +1,8 @@
-#include "patterns/publish_subscribe/mqtt/topic_tree.h"
+#include "parts/pubsub/mqtt/topic_tree.h"
 
 #include <algorithm>
 
-#include "patterns/publish_subscribe/mqtt/topic_filter.h"
+#include "parts/pubsub/mqtt/topic_filter.h"
 
 namespace orrery::pubsub {
 namespace {

@@ -1,9 +1,9 @@
-#include "patterns/leader_election/commit_liveness.h"
+#include "parts/raft/checks/commit_liveness.h"
 
 #include <algorithm>
 
-#include "patterns/leader_election/election_liveness.h"
-#include "patterns/leader_election/log_events.h"
+#include "parts/raft/checks/election_liveness.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery {
 

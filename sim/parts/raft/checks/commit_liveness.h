@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/parameters.h"
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "patterns/leader_election/group_health.h"
+#include "base/core/parameters.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/raft/checks/group_health.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "patterns/leader_election/election_liveness.h"
+#include "parts/raft/checks/election_liveness.h"
 
 #include <algorithm>
 

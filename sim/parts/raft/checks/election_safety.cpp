@@ -1,6 +1,6 @@
-#include "patterns/leader_election/election_safety.h"
+#include "parts/raft/checks/election_safety.h"
 
-#include "services/election/election_events.h"
+#include "parts/election/election_events.h"
 
 namespace orrery {
 

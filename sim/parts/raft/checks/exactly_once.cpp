@@ -1,10 +1,10 @@
-#include "patterns/leader_election/exactly_once.h"
+#include "parts/raft/checks/exactly_once.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "kit/client_records.h"
-#include "patterns/leader_election/log_events.h"
+#include "parts/kit/client_records.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery {
 

@@ -6,11 +6,11 @@
 #include <map>
 #include <optional>
 
-#include "core/packed_rows.h"
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "kit/client_records.h"
-#include "services/metrics/duplicate_effects.h"
+#include "base/core/packed_rows.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/kit/client_records.h"
+#include "parts/metrics/duplicate_effects.h"
 
 namespace orrery {
 

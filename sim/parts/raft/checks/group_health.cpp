@@ -1,11 +1,11 @@
-#include "patterns/leader_election/group_health.h"
+#include "parts/raft/checks/group_health.h"
 
 #include <algorithm>
 #include <bit>
 
-#include "faults/fault.h"
-#include "patterns/leader_election/log_events.h"
-#include "services/election/election_events.h"
+#include "engine/faults/fault.h"
+#include "parts/election/election_events.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery {
 

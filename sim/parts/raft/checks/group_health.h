@@ -5,9 +5,9 @@
 #include <map>
 #include <vector>
 
-#include "core/record.h"
-#include "kit/checked_nodes.h"
-#include "patterns/leader_election/network_cuts.h"
+#include "base/core/record.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/raft/checks/network_cuts.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
-#include "patterns/leader_election/leader_completeness.h"
+#include "parts/raft/checks/leader_completeness.h"
 
-#include "patterns/leader_election/log_events.h"
-#include "services/election/election_events.h"
+#include "parts/election/election_events.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery {
 

@@ -4,9 +4,9 @@
 
 #include <map>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "patterns/leader_election/server_logs.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/raft/checks/server_logs.h"
 
 namespace orrery {
 

@@ -1,6 +1,6 @@
-#include "patterns/leader_election/log_matching.h"
+#include "parts/raft/checks/log_matching.h"
 
-#include "patterns/leader_election/log_events.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery {
 

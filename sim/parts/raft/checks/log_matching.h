@@ -2,9 +2,9 @@
 // up through the given index (Ongaro & Ousterhout 2014, figure 3).
 #pragma once
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "patterns/leader_election/server_logs.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/raft/checks/server_logs.h"
 
 namespace orrery {
 

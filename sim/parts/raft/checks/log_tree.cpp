@@ -1,6 +1,6 @@
-#include "patterns/leader_election/log_tree.h"
+#include "parts/raft/checks/log_tree.h"
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery {
 

@@ -1,10 +1,10 @@
-#include "patterns/leader_election/network_cuts.h"
+#include "parts/raft/checks/network_cuts.h"
 
 #include <algorithm>
 #include <bit>
 
-#include "faults/fault.h"
-#include "kit/measure.h"
+#include "engine/faults/fault.h"
+#include "parts/kit/measure.h"
 
 namespace orrery {
 

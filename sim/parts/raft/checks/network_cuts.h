@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "core/sink.h"
+#include "base/core/sink.h"
 
 namespace orrery {
 

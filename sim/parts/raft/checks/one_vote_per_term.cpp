@@ -1,6 +1,6 @@
-#include "patterns/leader_election/one_vote_per_term.h"
+#include "parts/raft/checks/one_vote_per_term.h"
 
-#include "services/election/election_events.h"
+#include "parts/election/election_events.h"
 
 namespace orrery {
 

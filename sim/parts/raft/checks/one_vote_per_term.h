@@ -4,8 +4,8 @@
 
 #include <map>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
 
 namespace orrery {
 

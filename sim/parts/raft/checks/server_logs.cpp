@@ -1,9 +1,9 @@
-#include "patterns/leader_election/server_logs.h"
+#include "parts/raft/checks/server_logs.h"
 
 #include <algorithm>
 #include <limits>
 
-#include "patterns/leader_election/log_events.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery {
 

@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/record.h"
-#include "patterns/leader_election/log_tree.h"
+#include "base/core/record.h"
+#include "parts/raft/checks/log_tree.h"
 
 namespace orrery {
 

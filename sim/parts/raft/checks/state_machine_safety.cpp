@@ -1,9 +1,9 @@
-#include "patterns/leader_election/state_machine_safety.h"
+#include "parts/raft/checks/state_machine_safety.h"
 
 #include <algorithm>
 #include <limits>
 
-#include "patterns/leader_election/log_events.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery {
 

@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
 
 namespace orrery {
 

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "patterns/sharding/leaderless/quorum_messages.h"
+#include "parts/sharding/leaderless/quorum_messages.h"
 
 namespace orrery::cassandra {
 

@@ -1,9 +1,9 @@
-#include "patterns/sharding/cassandra/cassandra_node.h"
+#include "parts/sharding/cassandra/cassandra_node.h"
 
 #include <map>
 #include <utility>
 
-#include "services/data/journal.h"
+#include "parts/data/journal.h"
 
 namespace orrery {
 

@@ -2,9 +2,9 @@
 // messages and timers to its components.
 #pragma once
 
-#include "core/node.h"
-#include "patterns/sharding/cassandra/coordinator.h"
-#include "patterns/sharding/cassandra/range_movement.h"
+#include "base/core/node.h"
+#include "parts/sharding/cassandra/coordinator.h"
+#include "parts/sharding/cassandra/range_movement.h"
 
 namespace orrery {
 

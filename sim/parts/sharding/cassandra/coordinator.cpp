@@ -1,9 +1,9 @@
-#include "patterns/sharding/cassandra/coordinator.h"
+#include "parts/sharding/cassandra/coordinator.h"
 
 #include <algorithm>
 
-#include "services/calls/reasons.h"
-#include "services/data/journal.h"
+#include "parts/calls/reasons.h"
+#include "parts/data/journal.h"
 
 namespace orrery::cassandra {
 

@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "patterns/sharding/cassandra/delayed_sender.h"
-#include "patterns/sharding/cassandra/hinted_handoff.h"
-#include "patterns/sharding/cassandra/speculation.h"
-#include "services/server/server.h"
+#include "parts/server/server.h"
+#include "parts/sharding/cassandra/delayed_sender.h"
+#include "parts/sharding/cassandra/hinted_handoff.h"
+#include "parts/sharding/cassandra/speculation.h"
 
 namespace orrery::cassandra {
 

@@ -1,4 +1,4 @@
-#include "patterns/sharding/cassandra/decaying_histogram.h"
+#include "parts/sharding/cassandra/decaying_histogram.h"
 
 #include <algorithm>
 #include <cmath>

@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/quantile.h"
-#include "core/time.h"
+#include "base/core/quantile.h"
+#include "base/core/time.h"
 
 namespace orrery::cassandra {
 

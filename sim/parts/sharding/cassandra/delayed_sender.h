@@ -5,10 +5,10 @@
 #include <map>
 #include <utility>
 
-#include "core/context.h"
-#include "core/distribution.h"
-#include "patterns/sharding/leaderless/quorum_messages.h"
-#include "services/protocol/timer_key.h"
+#include "base/core/context.h"
+#include "base/core/distribution.h"
+#include "parts/protocol/timer_key.h"
+#include "parts/sharding/leaderless/quorum_messages.h"
 
 namespace orrery::cassandra {
 

@@ -1,4 +1,4 @@
-#include "patterns/sharding/cassandra/gossiper.h"
+#include "parts/sharding/cassandra/gossiper.h"
 
 #include <algorithm>
 #include <numbers>

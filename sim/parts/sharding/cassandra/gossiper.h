@@ -9,10 +9,10 @@
 #include <span>
 #include <vector>
 
-#include "core/context.h"
-#include "patterns/sharding/cassandra/cassandra_messages.h"
-#include "patterns/sharding/cassandra/replica.h"
-#include "patterns/sharding/cassandra/replication.h"
+#include "base/core/context.h"
+#include "parts/sharding/cassandra/cassandra_messages.h"
+#include "parts/sharding/cassandra/replica.h"
+#include "parts/sharding/cassandra/replication.h"
 
 namespace orrery::cassandra {
 

@@ -1,9 +1,9 @@
-#include "patterns/sharding/cassandra/hinted_handoff.h"
+#include "parts/sharding/cassandra/hinted_handoff.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "services/data/journal.h"
+#include "parts/data/journal.h"
 
 namespace orrery::cassandra {
 

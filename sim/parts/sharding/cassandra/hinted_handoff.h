@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "patterns/sharding/cassandra/gossiper.h"
+#include "parts/sharding/cassandra/gossiper.h"
 
 namespace orrery::cassandra {
 

@@ -1,11 +1,11 @@
-#include "patterns/sharding/cassandra/range_movement.h"
+#include "parts/sharding/cassandra/range_movement.h"
 
 #include <algorithm>
 #include <limits>
 #include <set>
 #include <utility>
 
-#include "patterns/sharding/sharding_events.h"
+#include "parts/sharding/sharding_events.h"
 
 namespace orrery::cassandra {
 

@@ -13,7 +13,7 @@
 
 #include <tl/expected.hpp>
 
-#include "patterns/sharding/cassandra/gossiper.h"
+#include "parts/sharding/cassandra/gossiper.h"
 
 namespace orrery::cassandra {
 

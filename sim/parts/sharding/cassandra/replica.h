@@ -6,11 +6,11 @@
 #include <span>
 #include <utility>
 
-#include "core/context.h"
-#include "core/parameters.h"
-#include "patterns/sharding/leaderless/quorum_events.h"
-#include "patterns/sharding/leaderless/row_table.h"
-#include "services/data/synced_disk.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
+#include "parts/data/synced_disk.h"
+#include "parts/sharding/leaderless/quorum_events.h"
+#include "parts/sharding/leaderless/row_table.h"
 
 namespace orrery::cassandra {
 

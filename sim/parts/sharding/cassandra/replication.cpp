@@ -1,4 +1,4 @@
-#include "patterns/sharding/cassandra/replication.h"
+#include "parts/sharding/cassandra/replication.h"
 
 #include <algorithm>
 #include <set>
@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
-#include "text/words.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
 
 namespace orrery::cassandra {
 

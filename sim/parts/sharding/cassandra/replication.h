@@ -10,9 +10,9 @@
 
 #include <tl/expected.hpp>
 
-#include "core/parameters.h"
-#include "patterns/sharding/leaderless/token_ring.h"
-#include "services/protocol/consistency.h"
+#include "base/core/parameters.h"
+#include "parts/protocol/consistency.h"
+#include "parts/sharding/leaderless/token_ring.h"
 
 namespace orrery::cassandra {
 

@@ -1,10 +1,10 @@
-#include "patterns/sharding/cassandra/speculation.h"
+#include "parts/sharding/cassandra/speculation.h"
 
 #include <cmath>
 #include <utility>
 
-#include "core/value_text.h"
-#include "text/ascii.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
 
 namespace orrery::cassandra {
 

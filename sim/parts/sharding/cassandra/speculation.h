@@ -5,8 +5,8 @@
 #include <optional>
 #include <string_view>
 
-#include "core/time.h"
-#include "patterns/sharding/cassandra/decaying_histogram.h"
+#include "base/core/time.h"
+#include "parts/sharding/cassandra/decaying_histogram.h"
 
 namespace orrery::cassandra {
 

@@ -1,7 +1,7 @@
 // What the nodes of a leaderless store show of themselves.
 #pragma once
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::quorum {
 

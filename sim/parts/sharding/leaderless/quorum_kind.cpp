@@ -1,16 +1,16 @@
-#include "patterns/sharding/leaderless/quorum_kind.h"
+#include "parts/sharding/leaderless/quorum_kind.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "patterns/sharding/cassandra/cassandra_node.h"
-#include "patterns/sharding/leaderless/quorum_reads.h"
-#include "patterns/sharding/leaderless/quorum_store.h"
-#include "patterns/sharding/sharding_events.h"
-#include "services/protocol/health_probe.h"
-#include "services/protocol/reset_after.h"
-#include "services/protocol/service_events.h"
+#include "parts/protocol/health_probe.h"
+#include "parts/protocol/reset_after.h"
+#include "parts/protocol/service_events.h"
+#include "parts/sharding/cassandra/cassandra_node.h"
+#include "parts/sharding/leaderless/quorum_reads.h"
+#include "parts/sharding/leaderless/quorum_store.h"
+#include "parts/sharding/sharding_events.h"
 
 namespace orrery {
 

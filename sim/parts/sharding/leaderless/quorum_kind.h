@@ -1,9 +1,9 @@
 // The node kind quorum-store: its settings, and the node class and invariants that they select.
 #pragma once
 
-#include "kit/metric.h"
-#include "kit/node_kind.h"
-#include "services/protocol/consistency.h"
+#include "parts/kit/metric.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/consistency.h"
 
 namespace orrery {
 

@@ -5,8 +5,8 @@
 #include <memory>
 #include <vector>
 
-#include "core/ids.h"
-#include "core/message.h"
+#include "base/core/ids.h"
+#include "base/core/message.h"
 
 namespace orrery {
 

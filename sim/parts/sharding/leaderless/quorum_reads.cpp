@@ -1,12 +1,12 @@
-#include "patterns/sharding/leaderless/quorum_reads.h"
+#include "parts/sharding/leaderless/quorum_reads.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
-#include "patterns/sharding/leaderless/quorum_events.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
+#include "parts/sharding/leaderless/quorum_events.h"
 
 namespace orrery {
 

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "kit/checked_nodes.h"
-#include "kit/checker.h"
-#include "patterns/sharding/cassandra/replication.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/kit/checker.h"
+#include "parts/sharding/cassandra/replication.h"
 
 namespace orrery {
 

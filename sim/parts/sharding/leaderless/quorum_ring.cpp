@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "patterns/sharding/leaderless/quorum_store.h"
-#include "services/data/shard_map.h"
+#include "parts/data/shard_map.h"
+#include "parts/sharding/leaderless/quorum_store.h"
 
 namespace orrery {
 

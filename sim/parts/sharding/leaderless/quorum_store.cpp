@@ -1,14 +1,14 @@
-#include "patterns/sharding/leaderless/quorum_store.h"
+#include "parts/sharding/leaderless/quorum_store.h"
 
 #include <algorithm>
 
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
-#include "services/calls/policies/balancer.h"
-#include "services/calls/reasons.h"
-#include "services/data/journal.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/timer_key.h"
+#include "parts/calls/policies/balancer.h"
+#include "parts/calls/reasons.h"
+#include "parts/data/journal.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/timer_key.h"
 
 namespace orrery {
 

@@ -29,15 +29,15 @@
 #include <variant>
 #include <vector>
 
-#include "core/flat_table.h"
-#include "core/node.h"
-#include "core/parameters.h"
-#include "core/slab.h"
-#include "patterns/sharding/leaderless/quorum_events.h"
-#include "patterns/sharding/leaderless/row_table.h"
-#include "patterns/sharding/leaderless/token_ring.h"
-#include "services/data/synced_disk.h"
-#include "services/server/server.h"
+#include "base/core/flat_table.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "base/core/slab.h"
+#include "parts/data/synced_disk.h"
+#include "parts/server/server.h"
+#include "parts/sharding/leaderless/quorum_events.h"
+#include "parts/sharding/leaderless/row_table.h"
+#include "parts/sharding/leaderless/token_ring.h"
 
 namespace orrery {
 

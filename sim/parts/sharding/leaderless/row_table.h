@@ -8,13 +8,13 @@
 #include <tuple>
 #include <utility>
 
-#include "core/log_compaction.h"
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
-#include "patterns/sharding/leaderless/quorum_messages.h"
-#include "services/data/journal.h"
-#include "services/protocol/fence.h"
-#include "services/protocol/operation.h"
+#include "base/core/log_compaction.h"
+#include "parts/data/journal.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
+#include "parts/protocol/fence.h"
+#include "parts/protocol/operation.h"
+#include "parts/sharding/leaderless/quorum_messages.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-#include "patterns/sharding/leaderless/token_ring.h"
+#include "parts/sharding/leaderless/token_ring.h"
 
 namespace orrery {
 

@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/ids.h"
-#include "services/data/shard_map.h"
-#include "services/protocol/digest.h"
+#include "base/core/ids.h"
+#include "parts/data/shard_map.h"
+#include "parts/protocol/digest.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // The fields and events of the elections in which the highest id wins: Bully and Chang-Roberts.
 #pragma once
 
-#include "services/election/candidate_events.h"
+#include "parts/election/candidate_events.h"
 
 namespace orrery::election {
 

@@ -1,7 +1,7 @@
 // The node kinds `bully` and `ring`.
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

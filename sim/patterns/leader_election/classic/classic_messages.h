@@ -1,7 +1,7 @@
 // The messages of the Bully and Chang-Roberts elections.
 #pragma once
 
-#include "core/message.h"
+#include "base/core/message.h"
 
 namespace orrery::election {
 

@@ -1,7 +1,7 @@
 // The invariants of elections in which the highest id wins.
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/node.h"
+#include "base/core/node.h"
 #include "patterns/leader_election/classic/classic_events.h"
 #include "patterns/leader_election/classic/classic_messages.h"
 

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "kit/checked_nodes.h"
-#include "patterns/leader_election/commit_liveness.h"
-#include "patterns/leader_election/group_health.h"
-#include "services/coordination/config_events.h"
-#include "services/coordination/config_settings.h"
+#include "parts/coordination/config_events.h"
+#include "parts/coordination/config_settings.h"
+#include "parts/kit/checked_nodes.h"
+#include "parts/raft/checks/commit_liveness.h"
+#include "parts/raft/checks/group_health.h"
 
 namespace orrery::config {
 

@@ -6,9 +6,9 @@
 #include <map>
 #include <vector>
 
-#include "core/record.h"
-#include "services/calls/call_events.h"
-#include "services/coordination/config_events.h"
+#include "base/core/record.h"
+#include "parts/calls/call_events.h"
+#include "parts/coordination/config_events.h"
 
 namespace orrery::config {
 

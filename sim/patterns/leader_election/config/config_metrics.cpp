@@ -4,11 +4,11 @@
 #include <map>
 #include <vector>
 
-#include "kit/measure.h"
-#include "kit/node_kind.h"
+#include "parts/calls/call_events.h"
+#include "parts/coordination/config_events.h"
+#include "parts/kit/measure.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/leader_election/config/config_history.h"
-#include "services/calls/call_events.h"
-#include "services/coordination/config_events.h"
 
 namespace orrery::config {
 

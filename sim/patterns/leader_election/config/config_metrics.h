@@ -1,7 +1,7 @@
 // How fast a configuration change spreads, and how long instances run without it.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery::config {
 

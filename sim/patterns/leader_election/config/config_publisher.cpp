@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "faults/fault_effects.h"
-#include "kit/system_graph.h"
-#include "patterns/leader_election/raft_events.h"
-#include "services/coordination/config_document.h"
-#include "services/coordination/config_events.h"
-#include "services/coordination/config_settings.h"
+#include "engine/faults/fault_effects.h"
+#include "parts/coordination/config_document.h"
+#include "parts/coordination/config_events.h"
+#include "parts/coordination/config_settings.h"
+#include "parts/kit/system_graph.h"
+#include "parts/raft/raft_events.h"
 
 namespace orrery::config {
 

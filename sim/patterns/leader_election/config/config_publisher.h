@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "faults/command_offers.h"
-#include "faults/fault.h"
-#include "services/coordination/coordination_client.h"
+#include "engine/faults/command_offers.h"
+#include "engine/faults/fault.h"
+#include "parts/coordination/coordination_client.h"
 
 namespace orrery::config {
 

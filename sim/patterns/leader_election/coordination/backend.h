@@ -8,9 +8,9 @@
 #include <variant>
 #include <vector>
 
+#include "parts/coordination/coordination_messages.h"
+#include "parts/data/state_machine.h"
 #include "patterns/leader_election/coordination/lease_deadlines.h"
-#include "services/coordination/coordination_messages.h"
-#include "services/data/state_machine.h"
 
 namespace orrery::coordination {
 

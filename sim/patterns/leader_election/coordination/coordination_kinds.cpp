@@ -1,11 +1,11 @@
 #include "patterns/leader_election/coordination/coordination_kinds.h"
 
+#include "parts/coordination/config_events.h"
+#include "parts/data/fsync_setting.h"
+#include "parts/election/candidate_events.h"
 #include "patterns/leader_election/coordination/coordinator.h"
 #include "patterns/leader_election/coordination/etcd_backend.h"
 #include "patterns/leader_election/coordination/zookeeper_backend.h"
-#include "services/coordination/config_events.h"
-#include "services/data/fsync_setting.h"
-#include "services/election/candidate_events.h"
 
 namespace orrery::coordination {
 

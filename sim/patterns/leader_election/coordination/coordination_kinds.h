@@ -1,7 +1,7 @@
 // The node kinds `etcd` and `zookeeper`.
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery::coordination {
 

@@ -6,8 +6,8 @@
 #include <memory>
 #include <utility>
 
+#include "parts/data/key_value.h"
 #include "patterns/leader_election/coordination/backend.h"
-#include "services/data/key_value.h"
 
 namespace orrery::coordination {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "services/election/candidate_events.h"
-#include "services/protocol/service_events.h"
+#include "parts/election/candidate_events.h"
+#include "parts/protocol/service_events.h"
 
 namespace orrery::coordination {
 

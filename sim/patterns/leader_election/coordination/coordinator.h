@@ -12,9 +12,9 @@
 #include <map>
 #include <memory>
 
+#include "parts/raft/raft.h"
 #include "patterns/leader_election/config/config_publisher.h"
 #include "patterns/leader_election/coordination/coordination_machine.h"
-#include "patterns/leader_election/raft.h"
 
 namespace orrery::coordination {
 

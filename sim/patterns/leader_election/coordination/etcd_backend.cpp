@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "core/hash.h"
+#include "base/core/hash.h"
 
 namespace orrery::coordination {
 

@@ -1,10 +1,10 @@
 // etcd 3.4's key-value, lease, watch and election services on one server.
 #pragma once
 
+#include "parts/protocol/digest.h"
 #include "patterns/leader_election/coordination/backend.h"
 #include "patterns/leader_election/coordination/etcd_store.h"
 #include "patterns/leader_election/coordination/etcd_watchers.h"
-#include "services/protocol/digest.h"
 
 namespace orrery::coordination {
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "services/coordination/etcd_api.h"
+#include "parts/coordination/etcd_api.h"
 
 namespace orrery::etcd {
 

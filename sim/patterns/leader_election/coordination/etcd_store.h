@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/ids.h"
+#include "base/core/ids.h"
 #include "patterns/leader_election/coordination/etcd_keys.h"
 
 namespace orrery::etcd {

@@ -1,7 +1,7 @@
 // The checks that etcd makes on a request before it looks at its data. They cover both branches of a transaction.
 #pragma once
 
-#include "services/coordination/etcd_api.h"
+#include "parts/coordination/etcd_api.h"
 
 namespace orrery::etcd {
 

@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-#include "services/protocol/ticks.h"
+#include "parts/protocol/ticks.h"
 
 namespace orrery::coordination {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "core/ids.h"
-#include "services/coordination/zookeeper_api.h"
+#include "base/core/ids.h"
+#include "parts/coordination/zookeeper_api.h"
 
 namespace orrery::zookeeper {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/hash.h"
+#include "base/core/hash.h"
 
 namespace orrery::coordination {
 

@@ -1,10 +1,10 @@
 // ZooKeeper 3.8's sessions, znodes and one-shot watches on one server.
 #pragma once
 
+#include "parts/protocol/digest.h"
 #include "patterns/leader_election/coordination/backend.h"
 #include "patterns/leader_election/coordination/watch_index.h"
 #include "patterns/leader_election/coordination/znode_tree.h"
-#include "services/protocol/digest.h"
 
 namespace orrery::coordination {
 

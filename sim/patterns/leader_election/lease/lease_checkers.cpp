@@ -2,13 +2,13 @@
 
 #include <fmt/format.h>
 
-#include "patterns/leader_election/election_liveness.h"
+#include "parts/election/candidate_events.h"
+#include "parts/election/election_settings.h"
+#include "parts/election/fenced_task.h"
+#include "parts/raft/checks/election_liveness.h"
 #include "patterns/leader_election/eventual_goal.h"
 #include "patterns/leader_election/lease/stale_writes.h"
 #include "patterns/leader_election/single_leader.h"
-#include "services/election/candidate_events.h"
-#include "services/election/election_settings.h"
-#include "services/election/fenced_task.h"
 
 namespace orrery {
 

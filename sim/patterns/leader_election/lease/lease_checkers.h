@@ -1,7 +1,7 @@
 // The invariants of an election through a coordination service.
 #pragma once
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

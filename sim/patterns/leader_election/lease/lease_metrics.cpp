@@ -4,10 +4,10 @@
 #include <map>
 #include <set>
 
-#include "kit/measure_events.h"
+#include "parts/election/candidate_events.h"
+#include "parts/kit/measure_events.h"
 #include "patterns/leader_election/lease/scheduled_job.h"
 #include "patterns/leader_election/lease/stale_writes.h"
-#include "services/election/candidate_events.h"
 
 namespace orrery {
 

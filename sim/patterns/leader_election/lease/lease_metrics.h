@@ -1,7 +1,7 @@
 // The metrics of elections through a coordination service, and of scheduled jobs.
 #pragma once
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery {
 

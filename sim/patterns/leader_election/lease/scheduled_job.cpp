@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/election/elected_node.h"
-#include "services/protocol/stretched.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/election/elected_node.h"
+#include "parts/protocol/stretched.h"
 
 namespace orrery {
 

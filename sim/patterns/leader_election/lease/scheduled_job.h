@@ -5,8 +5,8 @@
 // checked at the start, and the run is abandoned if the worker steps down before its calls begin.
 #pragma once
 
-#include "kit/node_kind.h"
-#include "services/election/fenced_task.h"
+#include "parts/election/fenced_task.h"
+#include "parts/kit/node_kind.h"
 
 namespace orrery {
 

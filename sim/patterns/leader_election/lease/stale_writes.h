@@ -4,7 +4,7 @@
 #include <map>
 #include <optional>
 
-#include "core/record.h"
+#include "base/core/record.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "patterns/publish_subscribe/handout_events.h"
+#include "parts/pubsub/handout_events.h"
 
 namespace orrery::pubsub {
 

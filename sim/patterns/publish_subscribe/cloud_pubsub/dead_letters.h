@@ -5,7 +5,7 @@
 #include <span>
 #include <vector>
 
-#include "patterns/publish_subscribe/kafka/producer.h"
+#include "parts/pubsub/kafka/producer.h"
 
 namespace orrery::pubsub {
 

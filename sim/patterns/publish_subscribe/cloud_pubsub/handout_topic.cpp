@@ -3,21 +3,21 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/log_compaction.h"
-#include "kit/node_kind.h"
-#include "patterns/publish_subscribe/broker_events.h"
+#include "base/core/log_compaction.h"
+#include "parts/calls/endpoint_watch.h"
+#include "parts/calls/expiry.h"
+#include "parts/clients/client_events.h"
+#include "parts/data/journal.h"
+#include "parts/events/event_reader.h"
+#include "parts/events/lag_survey.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/reset_after.h"
+#include "parts/protocol/service_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/publishing.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/publishing.h"
-#include "services/calls/endpoint_watch.h"
-#include "services/calls/expiry.h"
-#include "services/clients/client_events.h"
-#include "services/data/journal.h"
-#include "services/events/event_reader.h"
-#include "services/events/lag_survey.h"
-#include "services/protocol/reset_after.h"
-#include "services/protocol/service_events.h"
 
 namespace orrery {
 

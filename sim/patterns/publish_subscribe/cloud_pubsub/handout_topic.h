@@ -1,5 +1,5 @@
 // A topic with per-message acknowledgements, after Google Cloud Pub/Sub. Each subscription receives every message, and
-// its subscribers share them (services/data/delivery.h). Publishers treat it as a broker with one partition.
+// its subscribers share them (parts/data/delivery.h). Publishers treat it as a broker with one partition.
 //
 //   published --synced to disk--> acknowledged to the publisher --> offered to every subscription
 //
@@ -22,16 +22,16 @@
 #include <utility>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
-#include "kit/system_graph.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/kit/system_graph.h"
+#include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/handout_messages.h"
+#include "parts/pubsub/kafka/broker_messages.h"
+#include "parts/pubsub/kafka/partition_log.h"
+#include "parts/server/server.h"
 #include "patterns/publish_subscribe/cloud_pubsub/dead_letters.h"
-#include "patterns/publish_subscribe/cloud_pubsub/handout_messages.h"
 #include "patterns/publish_subscribe/cloud_pubsub/push_endpoint.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/kafka/broker_messages.h"
-#include "patterns/publish_subscribe/kafka/partition_log.h"
-#include "services/server/server.h"
 
 namespace orrery {
 

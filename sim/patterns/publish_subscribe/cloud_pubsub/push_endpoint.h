@@ -11,7 +11,7 @@
 #include <set>
 #include <utility>
 
-#include "core/ids.h"
+#include "base/core/ids.h"
 #include "patterns/publish_subscribe/cloud_pubsub/push_limits.h"
 
 namespace orrery::pubsub {

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/time.h"
+#include "base/core/time.h"
 
 namespace orrery::pubsub {
 

@@ -3,17 +3,17 @@
 #include <algorithm>
 #include <utility>
 
-#include "patterns/publish_subscribe/broker_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/calls/spans.h"
+#include "parts/data/journal.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/timer_key.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
-#include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/poison.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/calls/spans.h"
-#include "services/data/journal.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/timer_key.h"
 
 namespace orrery {
 

@@ -19,12 +19,12 @@
 #include <string>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/events/event_calls.h"
+#include "parts/events/failure_policy.h"
+#include "parts/server/worker_pool.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_client.h"
-#include "services/events/event_calls.h"
-#include "services/events/failure_policy.h"
-#include "services/server/worker_pool.h"
 
 namespace orrery {
 

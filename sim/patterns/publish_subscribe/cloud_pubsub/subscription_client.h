@@ -5,12 +5,12 @@
 #include <cstdint>
 #include <map>
 
-#include "core/context.h"
-#include "core/slab.h"
-#include "kit/histogram.h"
-#include "patterns/publish_subscribe/cloud_pubsub/handout_messages.h"
-#include "services/calls/retry.h"
-#include "services/data/journal.h"
+#include "base/core/context.h"
+#include "base/core/slab.h"
+#include "parts/calls/retry.h"
+#include "parts/data/journal.h"
+#include "parts/kit/histogram.h"
+#include "parts/pubsub/handout_messages.h"
 
 namespace orrery::pubsub {
 

@@ -10,9 +10,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/value_text.h"
-#include "kit/system_graph.h"
-#include "services/data/state_machine.h"
+#include "base/core/value_text.h"
+#include "parts/data/state_machine.h"
+#include "parts/kit/system_graph.h"
 
 namespace orrery::pubsub {
 

@@ -5,7 +5,7 @@
 
 #include <memory>
 
-#include "services/events/event_reader.h"
+#include "parts/events/event_reader.h"
 
 namespace orrery::pubsub {
 

@@ -6,16 +6,16 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/labels.h"
-#include "patterns/publish_subscribe/broker_events.h"
+#include "base/core/check.h"
+#include "base/core/labels.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/expiry.h"
+#include "parts/protocol/reset_after.h"
+#include "parts/protocol/service_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/publishing.h"
 #include "patterns/publish_subscribe/kafka/broker_names.h"
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
-#include "patterns/publish_subscribe/publishing.h"
-#include "services/calls/call_events.h"
-#include "services/calls/expiry.h"
-#include "services/protocol/reset_after.h"
-#include "services/protocol/service_events.h"
 
 namespace orrery {
 

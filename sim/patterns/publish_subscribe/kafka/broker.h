@@ -24,17 +24,17 @@
 #include <string>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
-#include "kit/system_graph.h"
-#include "patterns/publish_subscribe/kafka/broker_messages.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/calls/caller_set.h"
+#include "parts/kit/system_graph.h"
+#include "parts/pubsub/kafka/broker_messages.h"
+#include "parts/pubsub/kafka/topic_view.h"
+#include "parts/server/server.h"
 #include "patterns/publish_subscribe/kafka/cluster.h"
 #include "patterns/publish_subscribe/kafka/offset_retention.h"
 #include "patterns/publish_subscribe/kafka/replica.h"
-#include "patterns/publish_subscribe/kafka/topic_view.h"
 #include "patterns/publish_subscribe/kafka/transactions.h"
-#include "services/calls/caller_set.h"
-#include "services/server/server.h"
 
 namespace orrery {
 

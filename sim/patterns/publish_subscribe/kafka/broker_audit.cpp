@@ -1,9 +1,9 @@
 // What a broker can still deliver, for the ledger and for autoscalers.
 #include <algorithm>
 
+#include "parts/events/lag_survey.h"
+#include "parts/pubsub/publishing.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
-#include "patterns/publish_subscribe/publishing.h"
-#include "services/events/lag_survey.h"
 
 namespace orrery {
 

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "patterns/publish_subscribe/broker_events.h"
+#include "parts/calls/expiry.h"
+#include "parts/pubsub/broker_events.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/broker_names.h"
-#include "services/calls/expiry.h"
 
 namespace orrery {
 

@@ -3,11 +3,11 @@
 #include <string>
 #include <utility>
 
-#include "core/log_holds.h"
-#include "patterns/publish_subscribe/broker_events.h"
+#include "base/core/log_holds.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/publishing.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/broker_names.h"
-#include "patterns/publish_subscribe/publishing.h"
 
 namespace orrery {
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "core/name.h"
+#include "base/core/name.h"
 
 namespace orrery::pubsub {
 

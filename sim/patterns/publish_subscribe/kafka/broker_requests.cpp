@@ -2,10 +2,10 @@
 // redirect.
 #include <algorithm>
 
+#include "parts/calls/reasons.h"
+#include "parts/pubsub/kafka/partitioner.h"
+#include "parts/pubsub/publishing.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
-#include "patterns/publish_subscribe/kafka/partitioner.h"
-#include "patterns/publish_subscribe/publishing.h"
-#include "services/calls/reasons.h"
 
 namespace orrery {
 

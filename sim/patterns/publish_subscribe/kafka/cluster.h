@@ -23,8 +23,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/time.h"
-#include "patterns/publish_subscribe/kafka/leadership.h"
+#include "base/core/time.h"
+#include "parts/pubsub/kafka/leadership.h"
 
 namespace orrery::pubsub {
 

@@ -1,6 +1,6 @@
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
 
-#include "services/protocol/digest.h"
+#include "parts/protocol/digest.h"
 
 namespace orrery::pubsub {
 namespace {

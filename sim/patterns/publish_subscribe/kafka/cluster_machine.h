@@ -5,8 +5,8 @@
 #include <map>
 #include <vector>
 
+#include "parts/data/state_machine.h"
 #include "patterns/publish_subscribe/kafka/cluster.h"
-#include "services/data/state_machine.h"
 
 namespace orrery::pubsub {
 

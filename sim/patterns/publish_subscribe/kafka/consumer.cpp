@@ -4,20 +4,20 @@
 #include <algorithm>
 #include <utility>
 
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/handout_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/calls/policies.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/data/journal.h"
+#include "parts/events/event_reader.h"
+#include "parts/events/topic_links.h"
+#include "parts/protocol/service_events.h"
+#include "parts/protocol/stretched.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/publishing.h"
 #include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/poison.h"
-#include "patterns/publish_subscribe/publishing.h"
-#include "services/calls/call_events.h"
-#include "services/calls/policies.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/data/journal.h"
-#include "services/events/event_reader.h"
-#include "services/events/topic_links.h"
-#include "services/protocol/service_events.h"
-#include "services/protocol/stretched.h"
 
 namespace orrery {
 

@@ -25,14 +25,14 @@
 #include <string>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
-#include "patterns/publish_subscribe/kafka/broker_messages.h"
-#include "patterns/publish_subscribe/kafka/producer.h"
-#include "patterns/publish_subscribe/kafka/topic_view.h"
-#include "services/events/event_calls.h"
-#include "services/events/failure_policy.h"
-#include "services/events/topic_writer.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/events/event_calls.h"
+#include "parts/events/failure_policy.h"
+#include "parts/events/topic_writer.h"
+#include "parts/pubsub/kafka/broker_messages.h"
+#include "parts/pubsub/kafka/producer.h"
+#include "parts/pubsub/kafka/topic_view.h"
 
 namespace orrery {
 

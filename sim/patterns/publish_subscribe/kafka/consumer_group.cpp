@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "patterns/publish_subscribe/broker_events.h"
+#include "parts/pubsub/broker_events.h"
 #include "patterns/publish_subscribe/kafka/consumer.h"
 #include "patterns/publish_subscribe/kafka/consumer_names.h"
 

@@ -1,7 +1,7 @@
 // Timers and events of consumers.
 #pragma once
 
-#include "core/observed.h"
+#include "base/core/observed.h"
 
 namespace orrery::pubsub {
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "kit/node_kind.h"
-#include "patterns/publish_subscribe/broker_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/pubsub/broker_events.h"
 #include "patterns/publish_subscribe/kafka/consumer.h"
 
 namespace orrery {

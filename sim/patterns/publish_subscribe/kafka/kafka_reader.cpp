@@ -4,9 +4,9 @@
 #include <utility>
 #include <vector>
 
-#include "patterns/publish_subscribe/kafka/topic_view.h"
-#include "patterns/publish_subscribe/publishing.h"
-#include "services/data/journal.h"
+#include "parts/data/journal.h"
+#include "parts/pubsub/kafka/topic_view.h"
+#include "parts/pubsub/publishing.h"
 
 namespace orrery::pubsub {
 

@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "services/events/event_reader.h"
+#include "parts/events/event_reader.h"
 
 namespace orrery::pubsub {
 

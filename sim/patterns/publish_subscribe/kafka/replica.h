@@ -11,8 +11,8 @@
 #include <optional>
 #include <vector>
 
-#include "patterns/publish_subscribe/kafka/leadership.h"
-#include "patterns/publish_subscribe/kafka/partition_log.h"
+#include "parts/pubsub/kafka/leadership.h"
+#include "parts/pubsub/kafka/partition_log.h"
 
 namespace orrery::pubsub {
 

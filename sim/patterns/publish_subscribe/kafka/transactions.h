@@ -19,7 +19,7 @@
 #include <utility>
 #include <vector>
 
-#include "patterns/publish_subscribe/kafka/broker_messages.h"
+#include "parts/pubsub/kafka/broker_messages.h"
 
 namespace orrery::pubsub {
 

@@ -4,17 +4,17 @@
 #include <set>
 #include <utility>
 
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
-#include "kit/system_graph.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_adapters.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "patterns/publish_subscribe/publishing.h"
-#include "services/calls/spans.h"
-#include "services/data/journal.h"
-#include "services/protocol/reset_after.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/spans.h"
+#include "parts/data/journal.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
+#include "parts/kit/system_graph.h"
+#include "parts/protocol/reset_after.h"
+#include "parts/protocol/service_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/mqtt/mqtt_adapters.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
+#include "parts/pubsub/publishing.h"
 
 namespace orrery {
 

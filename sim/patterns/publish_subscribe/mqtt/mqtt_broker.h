@@ -11,12 +11,12 @@
 #include <utility>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_messages.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/protocol/ticks.h"
+#include "parts/pubsub/mqtt/mqtt_messages.h"
+#include "parts/server/server.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_persistence.h"
-#include "services/protocol/ticks.h"
-#include "services/server/server.h"
 
 namespace orrery {
 

@@ -5,14 +5,14 @@
 
 #include <fmt/format.h>
 
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "patterns/publish_subscribe/mqtt/topic_filter.h"
-#include "services/calls/spans.h"
-#include "services/clients/client_events.h"
-#include "services/clients/workload.h"
-#include "services/data/journal.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/spans.h"
+#include "parts/clients/client_events.h"
+#include "parts/clients/workload.h"
+#include "parts/data/journal.h"
+#include "parts/protocol/service_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
+#include "parts/pubsub/mqtt/topic_filter.h"
 
 namespace orrery {
 

@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
-#include "core/node.h"
-#include "core/parameters.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_connection.h"
-#include "services/clients/arrivals.h"
+#include "base/core/node.h"
+#include "base/core/parameters.h"
+#include "parts/clients/arrivals.h"
+#include "parts/pubsub/mqtt/mqtt_connection.h"
 
 namespace orrery {
 

@@ -1,12 +1,12 @@
 #include "patterns/publish_subscribe/kinds.h"
 
+#include "parts/protocol/health_probe.h"
+#include "parts/pubsub/mqtt/mqtt_adapters.h"
+#include "parts/pubsub/mqtt/topic_filter.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/followed_products.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_adapters.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_broker.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_client.h"
-#include "patterns/publish_subscribe/mqtt/topic_filter.h"
-#include "services/protocol/health_probe.h"
 
 namespace orrery {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
 
 namespace orrery::pubsub {
 

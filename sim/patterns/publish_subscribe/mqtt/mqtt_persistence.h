@@ -7,9 +7,9 @@
 #include <cstdint>
 #include <map>
 
-#include "core/context.h"
-#include "core/parameters.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_sessions.h"
+#include "base/core/context.h"
+#include "base/core/parameters.h"
+#include "parts/pubsub/mqtt/mqtt_sessions.h"
 
 namespace orrery::pubsub {
 

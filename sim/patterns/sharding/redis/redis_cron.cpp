@@ -1,8 +1,8 @@
 // What a node of a Redis Cluster does periodically, after clusterCron and clusterUpdateState of Redis 7.0.
 #include <algorithm>
 
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/redis/redis_shard.h"
-#include "patterns/sharding/sharding_events.h"
 
 namespace orrery {
 

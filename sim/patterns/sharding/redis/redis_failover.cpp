@@ -2,11 +2,11 @@
 // specification, "Fault Tolerance".
 #include <algorithm>
 
+#include "parts/calls/expiry.h"
+#include "parts/data/journal.h"
+#include "parts/data/machines.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/redis/redis_shard.h"
-#include "patterns/sharding/sharding_events.h"
-#include "services/calls/expiry.h"
-#include "services/data/journal.h"
-#include "services/data/machines.h"
 
 namespace orrery {
 

@@ -3,8 +3,8 @@
 //   planned:   the master pauses writes --> the replica reaches the master's offset --> election
 //   force:     election at once
 //   takeover:  promotion at once, with an epoch that nobody has voted for
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/redis/redis_shard.h"
-#include "patterns/sharding/sharding_events.h"
 
 namespace orrery {
 

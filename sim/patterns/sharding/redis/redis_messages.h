@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/message.h"
+#include "base/core/message.h"
+#include "parts/sharding/sharding_messages.h"
 #include "patterns/sharding/redis/redis_slots.h"
-#include "patterns/sharding/sharding_messages.h"
 
 namespace orrery::sharding {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "kit/store_operations.h"
-#include "patterns/sharding/sharding_events.h"
-#include "services/data/key_value.h"
-#include "services/data/machines.h"
+#include "parts/data/key_value.h"
+#include "parts/data/machines.h"
+#include "parts/kit/store_operations.h"
+#include "parts/sharding/sharding_events.h"
 
 namespace orrery {
 

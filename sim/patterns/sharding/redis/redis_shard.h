@@ -21,11 +21,11 @@
 #include <span>
 #include <vector>
 
+#include "parts/protocol/ticks.h"
 #include "patterns/sharding/cluster_health.h"
 #include "patterns/sharding/redis/redis_messages.h"
 #include "patterns/sharding/redis/redis_slots.h"
 #include "patterns/sharding/shard_server.h"
-#include "services/protocol/ticks.h"
 
 namespace orrery {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <sstream>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/data/machines.h"
 #include "patterns/sharding/redis/redis_shard.h"
-#include "services/data/machines.h"
 
 namespace orrery {
 

@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "core/parameters.h"
-#include "core/value_text.h"
-#include "text/words.h"
+#include "base/core/parameters.h"
+#include "base/core/value_text.h"
+#include "base/text/words.h"
 
 namespace orrery::sharding {
 

@@ -1,10 +1,10 @@
-#include "experiment/analysis/answer_tables.h"
+#include "study/experiment/analysis/answer_tables.h"
 
-#include "experiment/analysis/capacity.h"
-#include "experiment/analysis/effect_rows.h"
-#include "experiment/planning/levels.h"
-#include "experiment/planning/values.h"
-#include "experiment/tuning/tuning_tables.h"
+#include "study/experiment/analysis/capacity.h"
+#include "study/experiment/analysis/effect_rows.h"
+#include "study/experiment/planning/levels.h"
+#include "study/experiment/planning/values.h"
+#include "study/experiment/tuning/tuning_tables.h"
 
 namespace orrery::experiment {
 

@@ -1,11 +1,11 @@
-#include "experiment/analysis/batch_harms.h"
+#include "study/experiment/analysis/batch_harms.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "input/input_report.h"
+#include "base/input/input_report.h"
 
 namespace orrery::experiment {
 

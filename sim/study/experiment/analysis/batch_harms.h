@@ -5,10 +5,10 @@
 #include <set>
 #include <string>
 
-#include "experiment/analysis/run_verdicts.h"
-#include "experiment/experiment.h"
-#include "experiment/storage/store.h"
 #include "run/harm_tally.h"
+#include "study/experiment/analysis/run_verdicts.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/storage/store.h"
 
 namespace orrery::experiment {
 

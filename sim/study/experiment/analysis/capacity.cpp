@@ -1,4 +1,4 @@
-#include "experiment/analysis/capacity.h"
+#include "study/experiment/analysis/capacity.h"
 
 #include <algorithm>
 #include <map>
@@ -6,16 +6,16 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/analysis/wording/phrases.h"
-#include "experiment/planning/factor_label.h"
-#include "experiment/planning/levels.h"
-#include "experiment/planning/measures.h"
-#include "experiment/planning/values.h"
+#include "base/text/percent.h"
 #include "run/bottleneck.h"
 #include "run/bounds.h"
 #include "run/metrics.h"
 #include "scenario/checks/group_checks.h"
-#include "text/percent.h"
+#include "study/experiment/analysis/wording/phrases.h"
+#include "study/experiment/planning/factor_label.h"
+#include "study/experiment/planning/levels.h"
+#include "study/experiment/planning/measures.h"
+#include "study/experiment/planning/values.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/analysis/comparison.h"
+#include "study/experiment/analysis/comparison.h"
 
 #include <algorithm>
 #include <cmath>

@@ -7,7 +7,7 @@
 #include <optional>
 #include <span>
 
-#include "experiment/analysis/statistics.h"
+#include "study/experiment/analysis/statistics.h"
 
 namespace orrery::experiment {
 

@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "experiment/analysis/capacity.h"
-#include "experiment/analysis/summary.h"
-#include "experiment/analysis/wording/sentences.h"
+#include "study/experiment/analysis/capacity.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/analysis/wording/sentences.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/analysis/drift.h"
+#include "study/experiment/analysis/drift.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "experiment/analysis/summary.h"
-#include "faults/fault_times.h"
-#include "kit/captions.h"
+#include "engine/faults/fault_times.h"
+#include "parts/kit/captions.h"
 #include "patterns/registry.h"
 #include "run/report_end.h"
+#include "study/experiment/analysis/summary.h"
 
 namespace orrery::experiment {
 

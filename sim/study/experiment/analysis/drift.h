@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "experiment/analysis/statistics.h"
-#include "experiment/experiment.h"
 #include "run/result.h"
+#include "study/experiment/analysis/statistics.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

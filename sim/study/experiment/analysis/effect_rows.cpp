@@ -1,10 +1,10 @@
-#include "experiment/analysis/effect_rows.h"
+#include "study/experiment/analysis/effect_rows.h"
 
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 
 namespace orrery::experiment {
 

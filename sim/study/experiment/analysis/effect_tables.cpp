@@ -1,4 +1,4 @@
-#include "experiment/analysis/effect_tables.h"
+#include "study/experiment/analysis/effect_tables.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/analysis/capacity.h"
-#include "experiment/analysis/factorial/focus.h"
-#include "experiment/analysis/wording/phrases.h"
-#include "experiment/planning/factor_label.h"
-#include "experiment/planning/levels.h"
-#include "text/percent.h"
+#include "base/text/percent.h"
+#include "study/experiment/analysis/capacity.h"
+#include "study/experiment/analysis/factorial/focus.h"
+#include "study/experiment/analysis/wording/phrases.h"
+#include "study/experiment/planning/factor_label.h"
+#include "study/experiment/planning/levels.h"
 
 namespace orrery::experiment {
 

@@ -1,7 +1,7 @@
 // The effects of factors and the ranking of levels, as tables for the terminal and the report.
 #pragma once
 
-#include "experiment/analysis/summary.h"
+#include "study/experiment/analysis/summary.h"
 
 namespace orrery::experiment {
 

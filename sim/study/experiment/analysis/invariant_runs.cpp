@@ -1,4 +1,4 @@
-#include "experiment/analysis/invariant_runs.h"
+#include "study/experiment/analysis/invariant_runs.h"
 
 #include <algorithm>
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "experiment/experiment.h"
 #include "run/result.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

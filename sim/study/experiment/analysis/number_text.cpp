@@ -1,4 +1,4 @@
-#include "experiment/analysis/number_text.h"
+#include "study/experiment/analysis/number_text.h"
 
 #include <algorithm>
 #include <cmath>

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "experiment/analysis/statistics.h"
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
+#include "study/experiment/analysis/statistics.h"
 
 namespace orrery::experiment {
 

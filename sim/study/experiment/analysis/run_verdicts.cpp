@@ -1,8 +1,8 @@
-#include "experiment/analysis/run_verdicts.h"
+#include "study/experiment/analysis/run_verdicts.h"
 
 #include <vector>
 
-#include "experiment/analysis/wording/phrases.h"
+#include "study/experiment/analysis/wording/phrases.h"
 
 namespace orrery::experiment {
 

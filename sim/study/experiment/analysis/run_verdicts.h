@@ -6,8 +6,8 @@
 #include <span>
 #include <string>
 
-#include "experiment/experiment.h"
 #include "run/checks.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/analysis/statistics.h"
+#include "study/experiment/analysis/statistics.h"
 
 #include <algorithm>
 #include <cmath>
@@ -8,7 +8,7 @@
 #include <boost/math/distributions/fisher_f.hpp>
 #include <boost/math/distributions/students_t.hpp>
 
-#include "core/check.h"
+#include "base/core/check.h"
 #include "run/quantile.h"
 
 namespace orrery::experiment {

@@ -1,5 +1,5 @@
 // What samples tell: estimates with the intervals that hold them. All intervals are two-sided; their coverage is
-// measured in tests/experiment/statistics_test.cpp.
+// measured in tests/study/experiment/statistics_test.cpp.
 #pragma once
 
 #include <cstddef>

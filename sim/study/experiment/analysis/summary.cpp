@@ -1,4 +1,4 @@
-#include "experiment/analysis/summary.h"
+#include "study/experiment/analysis/summary.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,9 +6,9 @@
 #include <set>
 #include <utility>
 
-#include "core/statistic.h"
-#include "experiment/planning/levels.h"
-#include "experiment/program_inputs.h"
+#include "base/core/statistic.h"
+#include "study/experiment/planning/levels.h"
+#include "study/experiment/program_inputs.h"
 
 namespace orrery::experiment {
 

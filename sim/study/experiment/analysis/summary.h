@@ -8,16 +8,16 @@
 #include <string>
 #include <vector>
 
-#include "experiment/analysis/batch_harms.h"
-#include "experiment/analysis/comparison.h"
-#include "experiment/analysis/drift.h"
-#include "experiment/analysis/factorial/effects.h"
-#include "experiment/analysis/invariant_runs.h"
-#include "experiment/analysis/number_text.h"
-#include "experiment/analysis/statistics.h"
-#include "experiment/experiment.h"
-#include "experiment/storage/store.h"
-#include "experiment/tuning/tuning_result.h"
+#include "study/experiment/analysis/batch_harms.h"
+#include "study/experiment/analysis/comparison.h"
+#include "study/experiment/analysis/drift.h"
+#include "study/experiment/analysis/factorial/effects.h"
+#include "study/experiment/analysis/invariant_runs.h"
+#include "study/experiment/analysis/number_text.h"
+#include "study/experiment/analysis/statistics.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/storage/store.h"
+#include "study/experiment/tuning/tuning_result.h"
 
 namespace orrery::experiment {
 

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
-#include "core/statistic.h"
-#include "experiment/analysis/summary.h"
-#include "experiment/analysis/wording/phrases.h"
-#include "input/input_report.h"
+#include "base/core/statistic.h"
+#include "base/input/input_report.h"
+#include "base/text/percent.h"
 #include "run/metrics.h"
 #include "run/text_table.h"
-#include "text/percent.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/analysis/wording/phrases.h"
 
 namespace orrery::experiment {
 

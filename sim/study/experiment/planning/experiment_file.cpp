@@ -1,20 +1,20 @@
-#include "experiment/planning/experiment_file.h"
+#include "study/experiment/planning/experiment_file.h"
 
 #include <algorithm>
 #include <filesystem>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "experiment/planning/factor_label.h"
-#include "experiment/planning/target.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/fields.h"
 #include "scenario/language/language.h"
 #include "scenario/migration/migration.h"
-#include "text/quoted.h"
+#include "study/experiment/planning/factor_label.h"
+#include "study/experiment/planning/target.h"
 
 namespace orrery::experiment {
 

@@ -6,8 +6,8 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/catalog.h"
-#include "experiment/planning/plan.h"
+#include "study/experiment/catalog.h"
+#include "study/experiment/planning/plan.h"
 
 namespace orrery::experiment {
 

@@ -1,13 +1,13 @@
-#include "experiment/planning/factor_label.h"
+#include "study/experiment/planning/factor_label.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/ascii.h"
+#include "base/text/quoted.h"
 #include "scenario/diagnostics.h"
-#include "text/ascii.h"
-#include "text/quoted.h"
 
 namespace orrery::experiment {
 

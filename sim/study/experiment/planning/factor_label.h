@@ -7,8 +7,8 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/experiment.h"
-#include "experiment/planning/values.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/planning/values.h"
 
 namespace orrery::experiment {
 

@@ -1,14 +1,14 @@
-#include "experiment/planning/levels.h"
+#include "study/experiment/planning/levels.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "experiment/planning/factor_label.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
 #include "scenario/diagnostics.h"
-#include "text/quoted.h"
+#include "study/experiment/planning/factor_label.h"
 
 namespace orrery::experiment {
 

@@ -7,9 +7,9 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/experiment.h"
-#include "experiment/planning/values.h"
-#include "experiment/tuning/space.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/planning/values.h"
+#include "study/experiment/tuning/space.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/planning/measures.h"
+#include "study/experiment/planning/measures.h"
 
 #include <algorithm>
 #include <set>
@@ -7,10 +7,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
 #include "patterns/registry.h"
 #include "scenario/expectations/measure_words.h"
-#include "text/quoted.h"
 
 namespace orrery::experiment {
 

@@ -1,6 +1,6 @@
-#include "experiment/planning/numeric_factors.h"
+#include "study/experiment/planning/numeric_factors.h"
 
-#include "experiment/planning/values.h"
+#include "study/experiment/planning/values.h"
 
 namespace orrery::experiment {
 

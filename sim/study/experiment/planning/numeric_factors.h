@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "experiment/experiment.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

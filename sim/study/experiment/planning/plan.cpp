@@ -1,4 +1,4 @@
-#include "experiment/planning/plan.h"
+#include "study/experiment/planning/plan.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,16 +8,16 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "experiment/planning/factor_label.h"
-#include "experiment/planning/measures.h"
-#include "experiment/planning/target.h"
-#include "experiment/tuning/objectives.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
 #include "run/outline.h"
 #include "run/summary_queries.h"
 #include "scenario/language/several_values.h"
 #include "scenario/loader.h"
-#include "text/quoted.h"
+#include "study/experiment/planning/factor_label.h"
+#include "study/experiment/planning/measures.h"
+#include "study/experiment/planning/target.h"
+#include "study/experiment/tuning/objectives.h"
 
 namespace orrery::experiment {
 

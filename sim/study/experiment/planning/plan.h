@@ -10,8 +10,8 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/experiment.h"
-#include "experiment/planning/levels.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/planning/levels.h"
 
 namespace orrery::experiment {
 

@@ -1,11 +1,11 @@
-#include "experiment/planning/target.h"
+#include "study/experiment/planning/target.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "patterns/registry.h"
 #include "scenario/checks/invariant_names.h"
 #include "scenario/document/yaml_nodes.h"

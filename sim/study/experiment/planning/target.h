@@ -6,10 +6,10 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/experiment.h"
-#include "experiment/planning/measures.h"
-#include "experiment/planning/plan.h"
 #include "scenario/language/fields.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/planning/measures.h"
+#include "study/experiment/planning/plan.h"
 
 namespace orrery::experiment {
 

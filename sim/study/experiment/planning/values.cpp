@@ -1,4 +1,4 @@
-#include "experiment/planning/values.h"
+#include "study/experiment/planning/values.h"
 
 #include <algorithm>
 #include <cctype>
@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "text/decimal.h"
-#include "text/quoted.h"
+#include "base/core/value_text.h"
+#include "base/text/decimal.h"
+#include "base/text/quoted.h"
 
 namespace orrery::experiment {
 

@@ -1,12 +1,12 @@
-#include "experiment/report/chart.h"
+#include "study/experiment/report/chart.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "experiment/report/figure.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "study/experiment/report/figure.h"
 
 namespace orrery::experiment {
 

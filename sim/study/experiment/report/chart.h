@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "experiment/analysis/statistics.h"
-#include "experiment/report/encoding.h"
-#include "kit/histogram.h"
-#include "kit/metric.h"
+#include "parts/kit/histogram.h"
+#include "parts/kit/metric.h"
+#include "study/experiment/analysis/statistics.h"
+#include "study/experiment/report/encoding.h"
 
 namespace orrery::experiment {
 

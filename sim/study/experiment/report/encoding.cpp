@@ -1,4 +1,4 @@
-#include "experiment/report/encoding.h"
+#include "study/experiment/report/encoding.h"
 
 #include <algorithm>
 #include <numeric>
@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/check.h"
-#include "experiment/planning/factor_label.h"
-#include "experiment/planning/values.h"
+#include "base/core/check.h"
+#include "study/experiment/planning/factor_label.h"
+#include "study/experiment/planning/values.h"
 
 namespace orrery::experiment {
 

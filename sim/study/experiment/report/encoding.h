@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "experiment/experiment.h"
-#include "experiment/report/svg.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/report/svg.h"
 
 namespace orrery::experiment {
 

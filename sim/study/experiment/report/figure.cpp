@@ -1,4 +1,4 @@
-#include "experiment/report/figure.h"
+#include "study/experiment/report/figure.h"
 
 #include <algorithm>
 

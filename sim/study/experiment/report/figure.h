@@ -5,8 +5,8 @@
 #include <span>
 #include <string>
 
-#include "experiment/report/encoding.h"
-#include "experiment/report/scale.h"
+#include "study/experiment/report/encoding.h"
+#include "study/experiment/report/scale.h"
 
 namespace orrery::experiment::svg {
 

@@ -1,4 +1,4 @@
-#include "experiment/report/hdr_percentiles.h"
+#include "study/experiment/report/hdr_percentiles.h"
 
 #include <cmath>
 #include <numeric>

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "kit/histogram.h"
+#include "parts/kit/histogram.h"
 
 namespace orrery::experiment {
 

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "experiment/report/chart.h"
-#include "experiment/report/svg.h"
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
+#include "study/experiment/report/chart.h"
+#include "study/experiment/report/svg.h"
 
 namespace orrery::experiment {
 

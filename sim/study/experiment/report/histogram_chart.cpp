@@ -1,7 +1,7 @@
 #include <numeric>
 
-#include "experiment/report/chart.h"
-#include "experiment/report/figure.h"
+#include "study/experiment/report/chart.h"
+#include "study/experiment/report/figure.h"
 
 namespace orrery::experiment {
 

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "experiment/report/chart.h"
-#include "experiment/report/figure.h"
+#include "study/experiment/report/chart.h"
+#include "study/experiment/report/figure.h"
 
 namespace orrery::experiment {
 

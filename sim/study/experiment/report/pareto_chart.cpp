@@ -1,11 +1,11 @@
-#include "experiment/report/pareto_chart.h"
+#include "study/experiment/report/pareto_chart.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "experiment/report/figure.h"
+#include "study/experiment/report/figure.h"
 
 namespace orrery::experiment {
 

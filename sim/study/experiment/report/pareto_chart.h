@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "experiment/analysis/statistics.h"
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
+#include "study/experiment/analysis/statistics.h"
 
 namespace orrery::experiment {
 

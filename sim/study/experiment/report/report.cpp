@@ -1,22 +1,22 @@
-#include "experiment/report/report.h"
+#include "study/experiment/report/report.h"
 
 #include <algorithm>
 #include <span>
 
 #include <fmt/format.h>
 
-#include "experiment/analysis/capacity.h"
-#include "experiment/analysis/effect_tables.h"
-#include "experiment/analysis/wording/phrases.h"
-#include "experiment/report/hdr_percentiles.h"
-#include "experiment/report/report_charts.h"
-#include "experiment/report/report_csv.h"
-#include "experiment/report/tuning_charts.h"
-#include "experiment/tuning/tuning_text.h"
-#include "input/input_report.h"
-#include "input/installation.h"
-#include "kit/program_binding.h"
-#include "text/safe_text.h"
+#include "base/input/input_report.h"
+#include "base/input/installation.h"
+#include "base/text/safe_text.h"
+#include "parts/kit/program_binding.h"
+#include "study/experiment/analysis/capacity.h"
+#include "study/experiment/analysis/effect_tables.h"
+#include "study/experiment/analysis/wording/phrases.h"
+#include "study/experiment/report/hdr_percentiles.h"
+#include "study/experiment/report/report_charts.h"
+#include "study/experiment/report/report_csv.h"
+#include "study/experiment/report/tuning_charts.h"
+#include "study/experiment/tuning/tuning_text.h"
 
 namespace orrery::experiment {
 

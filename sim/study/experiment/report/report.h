@@ -7,10 +7,10 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/analysis/summary.h"
-#include "experiment/experiment.h"
-#include "experiment/storage/store.h"
-#include "text/shell_word.h"
+#include "base/text/shell_word.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/storage/store.h"
 
 namespace orrery::experiment {
 

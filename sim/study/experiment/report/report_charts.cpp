@@ -1,4 +1,4 @@
-#include "experiment/report/report_charts.h"
+#include "study/experiment/report/report_charts.h"
 
 #include <algorithm>
 #include <numeric>
@@ -6,13 +6,13 @@
 
 #include <fmt/format.h>
 
-#include "core/statistic.h"
-#include "core/value_text.h"
-#include "experiment/analysis/wording/phrases.h"
-#include "experiment/planning/factor_label.h"
-#include "experiment/planning/values.h"
-#include "experiment/report/chart.h"
-#include "experiment/report/svg.h"
+#include "base/core/statistic.h"
+#include "base/core/value_text.h"
+#include "study/experiment/analysis/wording/phrases.h"
+#include "study/experiment/planning/factor_label.h"
+#include "study/experiment/planning/values.h"
+#include "study/experiment/report/chart.h"
+#include "study/experiment/report/svg.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/report/report_csv.h"
+#include "study/experiment/report/report_csv.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "experiment/analysis/answer_tables.h"
-#include "experiment/analysis/effect_rows.h"
-#include "experiment/planning/numeric_factors.h"
-#include "experiment/report/report.h"
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
+#include "study/experiment/analysis/answer_tables.h"
+#include "study/experiment/analysis/effect_rows.h"
+#include "study/experiment/planning/numeric_factors.h"
+#include "study/experiment/report/report.h"
 
 namespace orrery::experiment {
 

@@ -1,8 +1,8 @@
 // The CSV files of a report. New columns go at the end of a row, so that existing ones keep their positions.
 #pragma once
 
-#include "experiment/analysis/summary.h"
-#include "experiment/report/report_files.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/report/report_files.h"
 
 namespace orrery::experiment {
 

@@ -1,14 +1,14 @@
-#include "experiment/report/report_files.h"
+#include "study/experiment/report/report_files.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <boost/algorithm/string/replace.hpp>
 
-#include "experiment/report/hdr_percentiles.h"
-#include "experiment/report/report.h"
-#include "experiment/storage/results_folder.h"
-#include "output/digest.h"
+#include "base/output/digest.h"
+#include "study/experiment/report/hdr_percentiles.h"
+#include "study/experiment/report/report.h"
+#include "study/experiment/storage/results_folder.h"
 
 namespace orrery::experiment {
 

@@ -6,7 +6,7 @@
 
 #include <tl/expected.hpp>
 
-#include "output/output_folder.h"
+#include "base/output/output_folder.h"
 
 namespace orrery::experiment {
 

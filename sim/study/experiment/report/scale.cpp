@@ -1,10 +1,10 @@
-#include "experiment/report/scale.h"
+#include "study/experiment/report/scale.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::experiment::svg {
 

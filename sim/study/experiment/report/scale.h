@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "experiment/report/svg.h"
+#include "study/experiment/report/svg.h"
 
 namespace orrery::experiment::svg {
 

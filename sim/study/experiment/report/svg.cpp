@@ -1,12 +1,12 @@
-#include "experiment/report/svg.h"
+#include "study/experiment/report/svg.h"
 
 #include <algorithm>
 #include <array>
 
 #include <fmt/format.h>
 
-#include "experiment/analysis/comparison.h"
-#include "text/safe_text.h"
+#include "base/text/safe_text.h"
+#include "study/experiment/analysis/comparison.h"
 
 namespace orrery::experiment::svg {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "experiment/analysis/number_text.h"
+#include "study/experiment/analysis/number_text.h"
 
 namespace orrery::experiment::svg {
 

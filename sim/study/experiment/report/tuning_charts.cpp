@@ -1,6 +1,6 @@
-#include "experiment/report/tuning_charts.h"
+#include "study/experiment/report/tuning_charts.h"
 
-#include "experiment/report/pareto_chart.h"
+#include "study/experiment/report/pareto_chart.h"
 
 namespace orrery::experiment {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "experiment/report/report_charts.h"
+#include "study/experiment/report/report_charts.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/slurm/slurm.h"
+#include "study/experiment/slurm/slurm.h"
 
 #include <algorithm>
 #include <optional>
@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "experiment/slurm/slurm_commands.h"
-#include "experiment/slurm/slurm_job.h"
-#include "output/digest.h"
-#include "output/interrupt.h"
+#include "base/output/digest.h"
+#include "base/output/interrupt.h"
+#include "study/experiment/slurm/slurm_commands.h"
+#include "study/experiment/slurm/slurm_job.h"
 
 namespace orrery::experiment {
 

@@ -10,8 +10,8 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/experiment.h"
-#include "experiment/storage/store.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/storage/store.h"
 
 namespace orrery::experiment {
 
@@ -25,7 +25,7 @@ struct SlurmArray {
 // Brings in the runs of the seeds that the store lacks. The runs of a task that is lost, with its machine or to a time
 // limit, are submitted again. Partition, account and limits are what Slurm's own variables say (SBATCH_PARTITION ...).
 // Blocks until all runs are there, or submitting brings no more of them; the error is one line. SIGINT and SIGTERM
-// cancel the job and make it fail; the caller then ends with raise_deferred_signal() (output/interrupt.h).
+// cancel the job and make it fail; the caller then ends with raise_deferred_signal() (base/output/interrupt.h).
 tl::expected<void, std::string> run_on_slurm(const SlurmArray& array, const Experiment& experiment, Store& store,
                                              const Seeds& seeds);
 

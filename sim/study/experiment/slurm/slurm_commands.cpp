@@ -1,4 +1,4 @@
-#include "experiment/slurm/slurm_commands.h"
+#include "study/experiment/slurm/slurm_commands.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -20,7 +20,7 @@
 #include <fmt/format.h>
 #include <boost/algorithm/string/replace.hpp>
 
-#include "output/interrupt.h"
+#include "base/output/interrupt.h"
 
 namespace orrery::experiment {
 

@@ -1,17 +1,17 @@
-#include "experiment/slurm/slurm_job.h"
+#include "study/experiment/slurm/slurm_job.h"
 
 #include <algorithm>
 #include <fstream>
 
 #include <fmt/format.h>
 
-#include "experiment/report/report.h"
-#include "experiment/slurm/slurm_commands.h"
-#include "experiment/storage/stored_levels.h"
-#include "experiment/storage/stored_results.h"
-#include "input/installation.h"
-#include "kit/program_binding.h"
-#include "output/digest.h"
+#include "base/input/installation.h"
+#include "base/output/digest.h"
+#include "parts/kit/program_binding.h"
+#include "study/experiment/report/report.h"
+#include "study/experiment/slurm/slurm_commands.h"
+#include "study/experiment/storage/stored_levels.h"
+#include "study/experiment/storage/stored_results.h"
 
 namespace orrery::experiment {
 

@@ -13,7 +13,7 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/batch.h"
+#include "study/experiment/batch.h"
 
 namespace orrery::experiment {
 

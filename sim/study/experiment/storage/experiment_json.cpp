@@ -1,10 +1,10 @@
-#include "experiment/storage/experiment_json.h"
+#include "study/experiment/storage/experiment_json.h"
 
 #include <algorithm>
 
 #include <nlohmann/json.hpp>
 
-#include "core/statistic.h"
+#include "base/core/statistic.h"
 
 namespace orrery::experiment {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "experiment/experiment.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/storage/older_results.h"
+#include "study/experiment/storage/older_results.h"
 
 #include <algorithm>
 #include <map>
@@ -7,16 +7,16 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/planning/values.h"
-#include "experiment/storage/experiment_json.h"
-#include "experiment/storage/results_database.h"
-#include "experiment/storage/stored_batch.h"
-#include "experiment/storage/stored_levels.h"
+#include "base/text/replace.h"
+#include "base/text/words.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/migration/migration.h"
 #include "scenario/migration/stored_names.h"
-#include "text/replace.h"
-#include "text/words.h"
+#include "study/experiment/planning/values.h"
+#include "study/experiment/storage/experiment_json.h"
+#include "study/experiment/storage/results_database.h"
+#include "study/experiment/storage/stored_batch.h"
+#include "study/experiment/storage/stored_levels.h"
 
 namespace orrery::experiment {
 

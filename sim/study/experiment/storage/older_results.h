@@ -1,7 +1,7 @@
 // Migrates a results database of format 2, whose settings, measures and diagnoses have the names of scenario format 1.
 #pragma once
 
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
 
 namespace orrery::experiment {
 

@@ -1,12 +1,12 @@
-#include "experiment/storage/results_database.h"
+#include "study/experiment/storage/results_database.h"
 
 #include <fmt/format.h>
 #include <sqlite3.h>
 
-#include "experiment/storage/older_results.h"
-#include "experiment/storage/stored_batch.h"
-#include "run_file/versions.h"
-#include "text/replace.h"
+#include "base/text/replace.h"
+#include "run/run_file/versions.h"
+#include "study/experiment/storage/older_results.h"
+#include "study/experiment/storage/stored_batch.h"
 
 namespace orrery::experiment {
 

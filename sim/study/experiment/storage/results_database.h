@@ -7,10 +7,10 @@
 #include <string>
 #include <string_view>
 
-#include "experiment/catalog.h"
-#include "experiment/experiment.h"
-#include "experiment/inputs.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
+#include "study/experiment/catalog.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/inputs.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/storage/results_folder.h"
+#include "study/experiment/storage/results_folder.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -9,11 +9,11 @@
 
 #include <fmt/format.h>
 
-#include "experiment/planning/experiment_file.h"
-#include "experiment/report/report_files.h"
-#include "experiment/storage/results_database.h"
-#include "run_file/file_lock.h"
+#include "run/run_file/file_lock.h"
 #include "scenario/library.h"
+#include "study/experiment/planning/experiment_file.h"
+#include "study/experiment/report/report_files.h"
+#include "study/experiment/storage/results_database.h"
 
 namespace orrery::experiment {
 

@@ -7,7 +7,7 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/experiment.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

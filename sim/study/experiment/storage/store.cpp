@@ -1,4 +1,4 @@
-#include "experiment/storage/store.h"
+#include "study/experiment/storage/store.h"
 
 #include <numeric>
 #include <optional>
@@ -6,15 +6,15 @@
 
 #include <fmt/format.h>
 
-#include "experiment/allowance.h"
-#include "experiment/storage/results_folder.h"
-#include "experiment/storage/stored_factors.h"
-#include "experiment/storage/stored_histograms.h"
-#include "experiment/storage/stored_levels.h"
-#include "input/installation.h"
-#include "output/interrupt.h"
-#include "run_file/journal_mode.h"
+#include "base/input/installation.h"
+#include "base/output/interrupt.h"
+#include "run/run_file/journal_mode.h"
 #include "scenario/migration/old_names.h"
+#include "study/experiment/allowance.h"
+#include "study/experiment/storage/results_folder.h"
+#include "study/experiment/storage/stored_factors.h"
+#include "study/experiment/storage/stored_histograms.h"
+#include "study/experiment/storage/stored_levels.h"
 
 namespace orrery::experiment {
 

@@ -12,9 +12,9 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/experiment.h"
-#include "experiment/storage/results_database.h"
-#include "experiment/storage/stored_batch.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/storage/results_database.h"
+#include "study/experiment/storage/stored_batch.h"
 
 namespace orrery::experiment {
 

@@ -1,4 +1,4 @@
-#include "experiment/storage/stored_batch.h"
+#include "study/experiment/storage/stored_batch.h"
 
 #include <algorithm>
 #include <map>
@@ -7,12 +7,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "experiment/storage/experiment_json.h"
-#include "experiment/storage/results_database.h"
-#include "experiment/storage/stored_levels.h"
-#include "output/digest.h"
+#include "base/output/digest.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
+#include "study/experiment/storage/experiment_json.h"
+#include "study/experiment/storage/results_database.h"
+#include "study/experiment/storage/stored_levels.h"
 
 namespace orrery::experiment {
 

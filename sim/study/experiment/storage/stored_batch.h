@@ -10,8 +10,8 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "experiment/experiment.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

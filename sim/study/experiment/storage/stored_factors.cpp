@@ -1,10 +1,10 @@
-#include "experiment/storage/stored_factors.h"
+#include "study/experiment/storage/stored_factors.h"
 
 #include <fmt/format.h>
 
-#include "experiment/planning/numeric_factors.h"
-#include "experiment/planning/values.h"
-#include "experiment/storage/results_database.h"
+#include "study/experiment/planning/numeric_factors.h"
+#include "study/experiment/planning/values.h"
+#include "study/experiment/storage/results_database.h"
 
 namespace orrery::experiment {
 

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "experiment/experiment.h"
-#include "run_file/sqlite.h"
+#include "run/run_file/sqlite.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

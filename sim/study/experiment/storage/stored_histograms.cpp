@@ -1,6 +1,6 @@
-#include "experiment/storage/stored_histograms.h"
+#include "study/experiment/storage/stored_histograms.h"
 
-#include "experiment/storage/results_database.h"
+#include "study/experiment/storage/results_database.h"
 
 namespace orrery::experiment {
 

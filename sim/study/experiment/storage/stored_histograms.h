@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "kit/histogram.h"
-#include "run_file/sqlite.h"
+#include "parts/kit/histogram.h"
+#include "run/run_file/sqlite.h"
 
 namespace orrery::experiment {
 

@@ -1,16 +1,16 @@
-#include "experiment/storage/stored_levels.h"
+#include "study/experiment/storage/stored_levels.h"
 
 #include <algorithm>
 #include <filesystem>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "experiment/storage/results_database.h"
-#include "experiment/storage/stored_batch.h"
-#include "input/installation.h"
-#include "output/digest.h"
+#include "base/core/value_text.h"
+#include "base/input/installation.h"
+#include "base/output/digest.h"
 #include "scenario/loader.h"
+#include "study/experiment/storage/results_database.h"
+#include "study/experiment/storage/stored_batch.h"
 
 namespace orrery::experiment {
 

@@ -1,18 +1,18 @@
-#include "experiment/storage/stored_results.h"
+#include "study/experiment/storage/stored_results.h"
 
 #include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "experiment/analysis/answer_tables.h"
-#include "experiment/analysis/summary.h"
-#include "experiment/report/report.h"
-#include "experiment/report/report_files.h"
-#include "experiment/storage/results_folder.h"
-#include "experiment/storage/stored_levels.h"
+#include "base/core/value_text.h"
 #include "scenario/stored_text.h"
+#include "study/experiment/analysis/answer_tables.h"
+#include "study/experiment/analysis/summary.h"
+#include "study/experiment/report/report.h"
+#include "study/experiment/report/report_files.h"
+#include "study/experiment/storage/results_folder.h"
+#include "study/experiment/storage/stored_levels.h"
 
 namespace orrery::experiment {
 

@@ -8,8 +8,8 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/experiment.h"
-#include "experiment/storage/store.h"
+#include "study/experiment/experiment.h"
+#include "study/experiment/storage/store.h"
 
 namespace orrery::experiment {
 

@@ -1,16 +1,16 @@
-#include "experiment/tuning/objectives.h"
+#include "study/experiment/tuning/objectives.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
-#include "experiment/storage/experiment_json.h"
+#include "base/core/value_text.h"
+#include "base/text/quoted.h"
+#include "base/text/words.h"
 #include "scenario/diagnostics.h"
 #include "scenario/expectations/measure_words.h"
-#include "text/quoted.h"
-#include "text/words.h"
+#include "study/experiment/storage/experiment_json.h"
 
 namespace orrery::experiment {
 

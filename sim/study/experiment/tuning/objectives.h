@@ -6,9 +6,9 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/planning/measures.h"
-#include "experiment/planning/plan.h"
-#include "experiment/tuning/space.h"
+#include "study/experiment/planning/measures.h"
+#include "study/experiment/planning/plan.h"
+#include "study/experiment/tuning/space.h"
 
 namespace orrery::experiment {
 

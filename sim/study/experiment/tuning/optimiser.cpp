@@ -1,10 +1,10 @@
-#include "experiment/tuning/optimiser.h"
+#include "study/experiment/tuning/optimiser.h"
 
 #include <algorithm>
 #include <cmath>
 #include <set>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::experiment::tuning {
 

@@ -13,8 +13,8 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/tuning/ranking.h"
-#include "experiment/tuning/space.h"
+#include "study/experiment/tuning/ranking.h"
+#include "study/experiment/tuning/space.h"
 
 namespace orrery::experiment::tuning {
 

@@ -1,4 +1,4 @@
-#include "experiment/tuning/ranking.h"
+#include "study/experiment/tuning/ranking.h"
 
 #include <algorithm>
 #include <cmath>

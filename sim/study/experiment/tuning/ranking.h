@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "experiment/tuning/tuning.h"
+#include "study/experiment/tuning/tuning.h"
 
 namespace orrery::experiment::tuning {
 

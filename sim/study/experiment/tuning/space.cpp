@@ -1,4 +1,4 @@
-#include "experiment/tuning/space.h"
+#include "study/experiment/tuning/space.h"
 
 #include <algorithm>
 #include <bit>

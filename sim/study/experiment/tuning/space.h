@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "core/random.h"
+#include "base/core/random.h"
 
 namespace orrery::experiment::tuning {
 

@@ -1,4 +1,4 @@
-#include "experiment/tuning/standings.h"
+#include "study/experiment/tuning/standings.h"
 
 #include <algorithm>
 #include <optional>
@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "experiment/analysis/number_text.h"
-#include "experiment/tuning/tuning_text.h"
-#include "input/input_report.h"
+#include "base/input/input_report.h"
+#include "study/experiment/analysis/number_text.h"
+#include "study/experiment/tuning/tuning_text.h"
 
 namespace orrery::experiment {
 

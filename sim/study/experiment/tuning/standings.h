@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "experiment/analysis/batch_harms.h"
-#include "experiment/tuning/ranking.h"
+#include "study/experiment/analysis/batch_harms.h"
+#include "study/experiment/tuning/ranking.h"
 
 namespace orrery::experiment {
 

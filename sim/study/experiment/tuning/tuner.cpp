@@ -1,4 +1,4 @@
-#include "experiment/tuning/tuner.h"
+#include "study/experiment/tuning/tuner.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "experiment/analysis/invariant_runs.h"
-#include "experiment/analysis/run_verdicts.h"
-#include "experiment/tuning/objectives.h"
-#include "experiment/tuning/optimiser.h"
-#include "output/interrupt.h"
+#include "base/output/interrupt.h"
+#include "study/experiment/analysis/invariant_runs.h"
+#include "study/experiment/analysis/run_verdicts.h"
+#include "study/experiment/tuning/objectives.h"
+#include "study/experiment/tuning/optimiser.h"
 
 namespace orrery::experiment {
 

@@ -8,9 +8,9 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/planning/plan.h"
-#include "experiment/storage/store.h"
-#include "experiment/tuning/standings.h"
+#include "study/experiment/planning/plan.h"
+#include "study/experiment/storage/store.h"
+#include "study/experiment/tuning/standings.h"
 
 namespace orrery::experiment {
 

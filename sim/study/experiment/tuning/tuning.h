@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "kit/metric.h"
+#include "parts/kit/metric.h"
 
 namespace orrery::experiment {
 

@@ -1,12 +1,12 @@
-#include "experiment/tuning/tuning_result.h"
+#include "study/experiment/tuning/tuning_result.h"
 
 #include <algorithm>
 #include <cmath>
 #include <tuple>
 
-#include "experiment/analysis/capacity.h"
-#include "experiment/tuning/objectives.h"
-#include "experiment/tuning/ranking.h"
+#include "study/experiment/analysis/capacity.h"
+#include "study/experiment/tuning/objectives.h"
+#include "study/experiment/tuning/ranking.h"
 
 namespace orrery::experiment {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "experiment/analysis/statistics.h"
-#include "experiment/experiment.h"
+#include "study/experiment/analysis/statistics.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
 

@@ -1,11 +1,11 @@
-#include "experiment/tuning/tuning_tables.h"
+#include "study/experiment/tuning/tuning_tables.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/tuning/tuning_text.h"
+#include "study/experiment/tuning/tuning_text.h"
 
 namespace orrery::experiment {
 

@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "experiment/analysis/summary.h"
+#include "study/experiment/analysis/summary.h"
 
 namespace orrery::experiment {
 

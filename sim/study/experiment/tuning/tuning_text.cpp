@@ -1,4 +1,4 @@
-#include "experiment/tuning/tuning_text.h"
+#include "study/experiment/tuning/tuning_text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/analysis/capacity.h"
-#include "kit/captions.h"
-#include "text/percent.h"
-#include "text/shell_word.h"
+#include "base/text/percent.h"
+#include "base/text/shell_word.h"
+#include "parts/kit/captions.h"
+#include "study/experiment/analysis/capacity.h"
 
 namespace orrery::experiment {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "experiment/analysis/summary.h"
+#include "study/experiment/analysis/summary.h"
 
 namespace orrery::experiment {
 

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/instances.h"
-#include "core/value_text.h"
-#include "services/calls/policies/isolation.h"
+#include "base/core/value_text.h"
+#include "parts/calls/policies/isolation.h"
+#include "study/moves/instances.h"
 
 namespace orrery::moves {
 

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/draft.h"
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "study/moves/draft.h"
 
 namespace orrery::moves {
 

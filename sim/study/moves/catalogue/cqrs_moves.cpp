@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/rewiring.h"
-#include "analysis/moves/site.h"
+#include "parts/data/machines.h"
 #include "scenario/document/yaml_nodes.h"
-#include "services/data/machines.h"
+#include "study/moves/rewiring.h"
+#include "study/moves/site.h"
 
 namespace orrery::moves {
 

@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/draft.h"
-#include "kit/store_operations.h"
+#include "base/text/quoted.h"
+#include "parts/kit/store_operations.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
-#include "text/quoted.h"
+#include "study/moves/draft.h"
 
 namespace orrery::moves {
 

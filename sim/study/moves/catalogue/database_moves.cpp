@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/instances.h"
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
+#include "study/moves/instances.h"
 
 namespace orrery::moves {
 

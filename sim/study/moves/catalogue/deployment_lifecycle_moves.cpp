@@ -3,15 +3,15 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/instances.h"
-#include "analysis/moves/traffic.h"
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/deployment/resource_settings.h"
+#include "parts/deployment/rollout_settings.h"
+#include "parts/server/probe_handlers.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/settings.h"
-#include "services/deployment/deployment_settings.h"
-#include "services/deployment/resource_settings.h"
-#include "services/deployment/rollout_settings.h"
-#include "services/server/probe_handlers.h"
+#include "study/moves/instances.h"
+#include "study/moves/traffic.h"
 
 namespace orrery::moves {
 

@@ -5,15 +5,15 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/instances.h"
-#include "core/value_text.h"
-#include "faults/fault.h"
+#include "base/core/value_text.h"
+#include "engine/faults/fault.h"
+#include "parts/deployment/autoscale_settings.h"
+#include "parts/deployment/deployment_settings.h"
+#include "parts/deployment/resource_settings.h"
 #include "patterns/size_limits.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
-#include "services/deployment/autoscale_settings.h"
-#include "services/deployment/deployment_settings.h"
-#include "services/deployment/resource_settings.h"
+#include "study/moves/instances.h"
 
 namespace orrery::moves {
 

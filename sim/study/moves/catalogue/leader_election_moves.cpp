@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/rewiring.h"
-#include "analysis/moves/site.h"
-#include "core/value_text.h"
+#include "base/core/value_text.h"
+#include "parts/coordination/fencing_support.h"
 #include "scenario/document/yaml_nodes.h"
-#include "services/coordination/fencing_support.h"
+#include "study/moves/rewiring.h"
+#include "study/moves/site.h"
 
 namespace orrery::moves {
 

@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/rewiring.h"
-#include "analysis/moves/site.h"
-#include "core/value_text.h"
-#include "kit/store_operations.h"
+#include "base/core/value_text.h"
+#include "parts/data/machines.h"
+#include "parts/kit/store_operations.h"
 #include "scenario/document/yaml_nodes.h"
-#include "services/data/machines.h"
+#include "study/moves/rewiring.h"
+#include "study/moves/site.h"
 
 namespace orrery::moves {
 

@@ -1,7 +1,7 @@
 // Synchronous replication for a Kafka broker, which its producers must ask for.
 #include <algorithm>
 
-#include "analysis/moves/draft.h"
+#include "study/moves/draft.h"
 
 namespace orrery::moves {
 

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/rewiring.h"
-#include "analysis/moves/site.h"
+#include "study/moves/rewiring.h"
+#include "study/moves/site.h"
 
 namespace orrery::moves {
 

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/instances.h"
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "run/name_list.h"
+#include "study/moves/instances.h"
 
 namespace orrery::moves {
 

@@ -3,10 +3,10 @@
 
 #include <fmt/ranges.h>
 
-#include "analysis/moves/instances.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
 #include "scenario/system/regions.h"
+#include "study/moves/instances.h"
 
 namespace orrery::moves {
 

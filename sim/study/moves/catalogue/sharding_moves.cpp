@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/rewiring.h"
-#include "analysis/moves/site.h"
+#include "base/text/replace.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/faults/read_faults.h"
-#include "text/replace.h"
+#include "study/moves/rewiring.h"
+#include "study/moves/site.h"
 
 namespace orrery::moves {
 

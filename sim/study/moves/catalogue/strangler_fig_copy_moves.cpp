@@ -1,6 +1,6 @@
 // The moves that keep a backfill from starving the requests and the standbys.
-#include "analysis/moves/draft.h"
 #include "patterns/strangler_fig/systems.h"
+#include "study/moves/draft.h"
 
 namespace orrery::moves {
 

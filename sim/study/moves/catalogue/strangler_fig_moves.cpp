@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "analysis/moves/rewiring.h"
-#include "analysis/moves/site.h"
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "patterns/strangler_fig/route.h"
+#include "study/moves/rewiring.h"
+#include "study/moves/site.h"
 
 namespace orrery::moves {
 

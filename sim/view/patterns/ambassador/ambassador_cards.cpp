@@ -3,15 +3,15 @@
 
 #include <fmt/format.h>
 
-#include "patterns/ambassador/ambassador_events.h"
+#include "parts/calls/ambassador_events.h"
 #include "patterns/ambassador/connection_events.h"
-#include "presentation/claim/claim.h"
-#include "presentation/patterns/ambassador/endpoint_history.h"
-#include "presentation/patterns/ambassador/proxy_requests.h"
-#include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/recording_groups.h"
-#include "presentation/patterns/replicas/record_index.h"
-#include "run_file/instances.h"
+#include "run/run_file/instances.h"
+#include "view/claim/claim.h"
+#include "view/patterns/ambassador/endpoint_history.h"
+#include "view/patterns/ambassador/proxy_requests.h"
+#include "view/patterns/call_cards.h"
+#include "view/patterns/recording_groups.h"
+#include "view/patterns/replicas/record_index.h"
 
 namespace orrery::scene {
 namespace call_cards {
@@ -34,12 +34,12 @@ class AmbassadorCards final : public Contributor {
   }
 
   void add(const run_file::Frame& frame, Content& content) override {
-    const std::vector<gui::ProxySpan> spans = endpoints_.at(frame.event);
+    const std::vector<view::ProxySpan> spans = endpoints_.at(frame.event);
     show_proxy_states(spans, content);
     show_exclusions(spans, frame.event, content);
     const Activity& activity = input_.activity->at(frame);
     for (const GroupSpec& group : input_.system.groups()) {
-      if (!gui::kindRecords(*group.kind, ambassador::kAccepted.id()) || !any_runs(frame, group.nodes)) continue;
+      if (!view::kindRecords(*group.kind, ambassador::kAccepted.id()) || !any_runs(frame, group.nodes)) continue;
       if (activity.count(ambassador::kForwarded, group.nodes) > 0) show_costs(group, frame, activity, content);
       show_access_log(group, frame, content);
       if (activity.is_sparse && run_file::used_count(input_.file, group.nodes) == 1)
@@ -50,9 +50,9 @@ class AmbassadorCards final : public Contributor {
  private:
   const GroupSpec& group_of(NodeId node) const { return *input_.system.group_of(node); }
 
-  void show_proxy_states(const std::vector<gui::ProxySpan>& spans, Content& content) const {
-    std::set<std::pair<gui::ProxyState, std::string>> said;
-    for (const gui::ProxySpan& span : spans) {
+  void show_proxy_states(const std::vector<view::ProxySpan>& spans, Content& content) const {
+    std::set<std::pair<view::ProxyState, std::string>> said;
+    for (const view::ProxySpan& span : spans) {
       if (span.excludesHost()) continue;
       const GroupSpec& group = group_of(span.caller);
       const Text state{std::string(span.text()), Ink::refusing};
@@ -65,7 +65,7 @@ class AmbassadorCards final : public Contributor {
       const std::string& name = is_of_all ? group.name : phrase::node(input_.file, span.caller);
       if (group.nodes.size() > 1)
         content.groups[group.name].state = {(is_of_all ? "" : name + ": ") + state.text, state.ink};
-      if (span.state == gui::ProxyState::panic)
+      if (span.state == view::ProxyState::panic)
         content.conditions.push_back(
             {Condition::Rank::transition, name + " panics and uses unhealthy hosts too", group.name});
       else
@@ -78,15 +78,16 @@ class AmbassadorCards final : public Contributor {
   }
 
   // The card of an instance already says that it is not ready, or gone.
-  bool is_explained_by_phase(const gui::ProxySpan& span, RecordId now) const {
+  bool is_explained_by_phase(const view::ProxySpan& span, RecordId now) const {
     const auto instance = run_file::instance_at(input_.file, span.host, now);
     return instance && instance->phase != run_file::InstancePhase::ready;
   }
 
-  void show_exclusions(const std::vector<gui::ProxySpan>& spans, RecordId now, Content& content) const {
+  void show_exclusions(const std::vector<view::ProxySpan>& spans, RecordId now, Content& content) const {
     // By state, calling group and target: each host with the spans of those who leave it out.
-    std::map<std::tuple<gui::ProxyState, std::string, std::string>, std::map<NodeId, std::vector<gui::ProxySpan>>> all;
-    for (const gui::ProxySpan& span : spans)
+    std::map<std::tuple<view::ProxyState, std::string, std::string>, std::map<NodeId, std::vector<view::ProxySpan>>>
+        all;
+    for (const view::ProxySpan& span : spans)
       if (span.excludesHost() && span.host != kNoNode && !is_explained_by_phase(span, now))
         all[{span.state, group_of(span.caller).name, group_of(span.host).name}][span.host].push_back(span);
     for (const auto& [key, by_host] : all) {
@@ -100,7 +101,7 @@ class AmbassadorCards final : public Contributor {
         content.nodes[index(host)].state = label;
         if (input_.system.find(target)->nodes.size() > 1)
           content.groups[target].state = {fmt::format("{} {}", by_host.size(), own[0].text()), Ink::undecided};
-        if (std::ranges::count(spans, gui::ProxyState::panic, &gui::ProxySpan::state) == 0)
+        if (std::ranges::count(spans, view::ProxyState::panic, &view::ProxySpan::state) == 0)
           content.links.push_back({caller, target, label, LinkNote::Switch::none, host});
       }
       constexpr std::string_view kSentences[] = {"{} has ejected {} after failures",
@@ -177,19 +178,19 @@ class AmbassadorCards final : public Contributor {
     const RecordId horizon = input_.file.last_until(frame.time + (activity.until - activity.from));
     while (requests_.position() < horizon && requests_.readOn(kBatch)) {
     }
-    const gui::ProxyRequest* request = nullptr;
-    for (const gui::ProxyRequest& one : requests_.between(activity.from, frame.time))
+    const view::ProxyRequest* request = nullptr;
+    for (const view::ProxyRequest& one : requests_.between(activity.from, frame.time))
       if (one.proxy == group.nodes[0] && !one.attemptsUntil(frame.event).empty()) request = &one;
     if (request == nullptr) return;
     const auto attempts = request->attemptsUntil(frame.event);
     Part rows{Part::Type::rows, {fmt::format("attempts of request {}", request->operation)}};
-    for (const gui::ProxyAttempt& attempt : attempts.last(std::min(kRowsMax, attempts.size()))) {
-      const gui::ProxyOutcome& outcome = attempt.outcome;
+    for (const view::ProxyAttempt& attempt : attempts.last(std::min(kRowsMax, attempts.size()))) {
+      const view::ProxyOutcome& outcome = attempt.outcome;
       const bool has_ended = outcome.isKnown(frame.event);
-      const Ink ink = !has_ended                                 ? Ink::serving
-                      : outcome.isFailure()                      ? Ink::refusing
-                      : outcome.end == gui::AttemptEnd::answered ? Ink::good
-                                                                 : Ink::quiet;
+      const Ink ink = !has_ended                                  ? Ink::serving
+                      : outcome.isFailure()                       ? Ink::refusing
+                      : outcome.end == view::AttemptEnd::answered ? Ink::good
+                                                                  : Ink::quiet;
       const std::string_view word = !has_ended ? "waiting" : ink == Ink::good ? "ok" : outcome.text();
       rows.items.push_back(
           {.text = fmt::format("{}. {}", &attempt - attempts.data() + 1, phrase::node(input_.file, attempt.host)),
@@ -221,8 +222,8 @@ class AmbassadorCards final : public Contributor {
 
   const RunInput input_;
   const std::string claimed_;
-  gui::EndpointHistory endpoints_;
-  gui::ProxyRequests requests_;
+  view::EndpointHistory endpoints_;
+  view::ProxyRequests requests_;
   picture::RecordFeed log_feed_;
   std::map<std::string, picture::RecordIndex> logs_;  // by proxy group, filed under each endpoint
 };

@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "presentation/cards/phrases.h"
-#include "presentation/patterns/ambassador/endpoint_history.h"
-#include "presentation/patterns/ambassador/proxy_requests.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "run_file/instances.h"
+#include "run/run_file/instances.h"
+#include "view/cards/phrases.h"
+#include "view/patterns/ambassador/endpoint_history.h"
+#include "view/patterns/ambassador/proxy_requests.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
 
 namespace orrery::picture::diagrams {
 
@@ -26,13 +26,13 @@ class AmbassadorDiagram final : public RecordedDiagram {
   AmbassadorDiagram(const DiagramInput& input, const GroupSpec& proxies);
 
  private:
-  using Outcome = gui::ProxyOutcome;
-  using Attempt = gui::ProxyAttempt;
-  using Request = gui::ProxyRequest;
+  using Outcome = view::ProxyOutcome;
+  using Attempt = view::ProxyAttempt;
+  using Request = view::ProxyRequest;
 
   static bool is_notable(const Request& request) { return request.attempts.size() > 1 || request.outcome.isFailure(); }
   static Ink outcome_ink(const Outcome& outcome) {
-    return outcome.isFailure() ? Ink::refusing : outcome.end == gui::AttemptEnd::answered ? Ink::serving : Ink::quiet;
+    return outcome.isFailure() ? Ink::refusing : outcome.end == view::AttemptEnd::answered ? Ink::serving : Ink::quiet;
   }
 
   void read_model() override;
@@ -50,8 +50,8 @@ class AmbassadorDiagram final : public RecordedDiagram {
   std::vector<NodeId> endpoints_;
   NodeId first_caller_ = kNoNode;
   std::vector<NodeId> callers_;
-  gui::ProxyRequests requests_;
-  gui::EndpointHistory exclusions_;
+  view::ProxyRequests requests_;
+  view::EndpointHistory exclusions_;
   Timeline<std::size_t> shown_, ended_;  // indexes of requests
   Instant shown_since_;
   Tally accepted_, succeeded_, failed_, attempts_, retries_, hedges_;
@@ -78,7 +78,7 @@ void AmbassadorDiagram::read_model() {
   while (requests_.readOn(kEventsPerRead)) {
   }
   exclusions_.refresh();
-  for (const gui::ProxySpan& span : exclusions_.all())
+  for (const view::ProxySpan& span : exclusions_.all())
     for (const Instant time : {span.from, span.to})
       if (time != Instant::max()) add_change(time);
 }
@@ -184,7 +184,7 @@ void AmbassadorDiagram::draw_endpoints(Canvas& canvas, const Request* request, R
     const NodeId node = shown[n];
     const Box box = row_of(kEndpoints, n, rows, 70, rows <= 2 ? 12 : 4);
     std::set<std::string_view> exclusions;
-    for (const gui::ProxySpan& span : exclusions_.at(now))
+    for (const view::ProxySpan& span : exclusions_.at(now))
       if (span.excludesHost() && span.caller == sidecar && span.host == node) exclusions.insert(span.text());
     Card card{.title = name_of(node),
               .condition = condition_of({&node, 1}, now),

@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "patterns/ambassador/ambassador_events.h"
-#include "presentation/patterns/ambassador/endpoint_history.h"
-#include "presentation/patterns/ambassador/proxy_requests.h"
-#include "presentation/patterns/panels/lane_parts.h"
-#include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/patterns/recording_groups.h"
+#include "parts/calls/ambassador_events.h"
+#include "view/patterns/ambassador/endpoint_history.h"
+#include "view/patterns/ambassador/proxy_requests.h"
+#include "view/patterns/panels/lane_parts.h"
+#include "view/patterns/panels/panel_kinds.h"
+#include "view/patterns/recording_groups.h"
 
 namespace orrery::picture::panels {
 
@@ -27,13 +27,13 @@ class AmbassadorPanel final : public PanelSource {
   }
 
   static bool applies(const run_file::RunFile& file) {
-    return !gui::groupsRecording(file, ambassador::kAccepted.id()).empty();
+    return !view::groupsRecording(file, ambassador::kAccepted.id()).empty();
   }
 
   bool read(std::size_t events) override {
     endpoints_.refresh();
     outages_ = endpoints_.all();
-    std::erase_if(outages_, [](const gui::ProxySpan& span) { return !span.excludesHost(); });
+    std::erase_if(outages_, [](const view::ProxySpan& span) { return !span.excludesHost(); });
     return requests_.readOn(events);
   }
 
@@ -45,9 +45,9 @@ class AmbassadorPanel final : public PanelSource {
     all.reserve(hosts_.size());
     for (const NodeId host : hosts_) {
       Lane& lane = all.emplace_back(node_lane(file_, host, height));
-      for (const gui::ProxySpan& outage : outages_) {
+      for (const view::ProxySpan& outage : outages_) {
         if (outage.host != host) continue;
-        const Colour fill{outage.state == gui::ProxyState::ejected ? Ink::refusing : Ink::quiet};
+        const Colour fill{outage.state == view::ProxyState::ejected ? Ink::refusing : Ink::quiet};
         if (Shape* shape = axis.add_span(lane, outage.from, outage.to, {2, height - 4}, fill, true)) {
           shape->tip = shape->text = outage_text(outage);
           shape->event = outage.began;
@@ -63,20 +63,20 @@ class AmbassadorPanel final : public PanelSource {
 
   PanelMoment at(const run_file::Frame& frame, const Viewport& viewport) override {
     PanelMoment moment{.details = {key(viewport.pixels)}};
-    const gui::ProxyRequest* request = chosen(frame);
+    const view::ProxyRequest* request = chosen(frame);
     if (request == nullptr) return moment;
     moment.headlines = {{describe(*request)}};
-    for (const gui::ProxyAttempt& attempt : request->attempts) moment.marked.push_back(attempt.event);
+    for (const view::ProxyAttempt& attempt : request->attempts) moment.marked.push_back(attempt.event);
     return moment;
   }
 
   std::string summary(const run_file::Frame& frame) override {
     std::string text;
-    if (const gui::ProxyRequest* request = chosen(frame)) {
+    if (const view::ProxyRequest* request = chosen(frame)) {
       text = describe(*request) + "\n";
-      for (const gui::ProxyAttempt& attempt : request->attempts) text += fmt::format("{}\n", describe(attempt));
+      for (const view::ProxyAttempt& attempt : request->attempts) text += fmt::format("{}\n", describe(attempt));
     }
-    for (const gui::ProxySpan& outage : outages_)
+    for (const view::ProxySpan& outage : outages_)
       if (outage.from <= frame.time && frame.time < outage.to)
         text += fmt::format("{}: {}\n", file_.node_name(outage.host), outage_text(outage));
     return text;
@@ -129,32 +129,32 @@ class AmbassadorPanel final : public PanelSource {
     return lane;
   }
 
-  static std::size_t layer_of(const gui::ProxyOutcome& outcome) {
+  static std::size_t layer_of(const view::ProxyOutcome& outcome) {
     if (outcome.isFailure()) return 0;
-    return outcome.end == gui::AttemptEnd::answered ? 1 : outcome.end == gui::AttemptEnd::givenUp ? 2 : 3;
+    return outcome.end == view::AttemptEnd::answered ? 1 : outcome.end == view::AttemptEnd::givenUp ? 2 : 3;
   }
 
-  static std::string_view outage_text(const gui::ProxySpan& outage) {
-    return outage.state == gui::ProxyState::unhealthy ? "failing health checks" : outage.text();
+  static std::string_view outage_text(const view::ProxySpan& outage) {
+    return outage.state == view::ProxyState::unhealthy ? "failing health checks" : outage.text();
   }
 
-  Instant end_time(const gui::ProxyOutcome& outcome) const {
-    return outcome.end == gui::AttemptEnd::open ? file_.reached() : outcome.time;
+  Instant end_time(const view::ProxyOutcome& outcome) const {
+    return outcome.end == view::AttemptEnd::open ? file_.reached() : outcome.time;
   }
 
-  std::string describe(const gui::ProxyRequest& request) const {
+  std::string describe(const view::ProxyRequest& request) const {
     std::string text = fmt::format("Operation {} from {} at {}: {}", request.operation, file_.node_name(request.client),
                                    file_.node_name(request.proxy), request.outcome.text());
-    if (request.outcome.end == gui::AttemptEnd::open) return text;
+    if (request.outcome.end == view::AttemptEnd::open) return text;
     return fmt::format("{} after {}, {} attempt{}", text, to_text(end_time(request.outcome) - request.from),
                        request.attempts.size(), request.attempts.size() == 1 ? "" : "s");
   }
 
-  static std::string name_of(const gui::ProxyAttempt& attempt) {
+  static std::string name_of(const view::ProxyAttempt& attempt) {
     return attempt.isHedge ? "hedge" : fmt::format("attempt {}", attempt.number);
   }
 
-  std::string describe(const gui::ProxyAttempt& attempt) const {
+  std::string describe(const view::ProxyAttempt& attempt) const {
     return fmt::format("{} at {}: {} after {}", name_of(attempt), file_.node_name(attempt.host), attempt.outcome.text(),
                        to_text(end_time(attempt.outcome) - attempt.from));
   }
@@ -163,9 +163,9 @@ class AmbassadorPanel final : public PanelSource {
     return std::min(kBuckets, static_cast<std::size_t>(time.since_start() / bucket_));
   }
 
-  void count(const gui::ProxyRequest& request) {
-    if (request.outcome.end == gui::AttemptEnd::open) return;
-    for (const gui::ProxyAttempt& attempt : request.attempts) {
+  void count(const view::ProxyRequest& request) {
+    if (request.outcome.end == view::AttemptEnd::open) return;
+    for (const view::ProxyAttempt& attempt : request.attempts) {
       const auto host = counts_.find(attempt.host);
       if (host == counts_.end()) continue;
       Counts& here = host->second[bucket_of(attempt.from)];
@@ -199,7 +199,7 @@ class AmbassadorPanel final : public PanelSource {
   }
 
   // A hedge is hollow.
-  static void add_attempt(Lane& lane, const gui::ProxyAttempt& attempt, Shape bar, std::string tip) {
+  static void add_attempt(Lane& lane, const view::ProxyAttempt& attempt, Shape bar, std::string tip) {
     const Colour colour = kEnds[layer_of(attempt.outcome)];
     bar.fill = attempt.isHedge ? Colour{Ink::surface} : colour;
     bar.stroke = colour;
@@ -210,10 +210,10 @@ class AmbassadorPanel final : public PanelSource {
   }
 
   // By attempt: the first track of its host that is free when it begins, or else the one that is free first.
-  std::map<RecordId, int> tracks_of(std::span<const gui::ProxyRequest> requests) const {
-    std::map<RecordId, const gui::ProxyAttempt*> attempts;
-    for (const gui::ProxyRequest& request : requests)
-      for (const gui::ProxyAttempt& attempt : request.attempts) attempts[attempt.event] = &attempt;
+  std::map<RecordId, int> tracks_of(std::span<const view::ProxyRequest> requests) const {
+    std::map<RecordId, const view::ProxyAttempt*> attempts;
+    for (const view::ProxyRequest& request : requests)
+      for (const view::ProxyAttempt& attempt : request.attempts) attempts[attempt.event] = &attempt;
     std::map<NodeId, std::array<Instant, kTracks>> free_from;
     std::map<RecordId, int> tracks;
     for (const auto& [event, attempt] : attempts) {
@@ -229,13 +229,13 @@ class AmbassadorPanel final : public PanelSource {
   void add_attempts(std::vector<Lane>& lanes, const Axis& axis) {
     // Includes the requests that began shortly before the viewport.
     const Instant from = axis.from() - std::min(axis.from().since_start(), (axis.to() - axis.from()) / 2);
-    std::span<const gui::ProxyRequest> shown = requests_.between(from, axis.to());
+    std::span<const view::ProxyRequest> shown = requests_.between(from, axis.to());
     shown = shown.last(std::min(shown.size(), kRequestsMax));
     const std::map<RecordId, int> track_of = tracks_of(shown);
     int tracks = 1;
     for (const auto& [event, track] : track_of) tracks = std::max(tracks, track + 1);
-    for (const gui::ProxyRequest& request : shown)
-      for (const gui::ProxyAttempt& attempt : request.attempts) {
+    for (const view::ProxyRequest& request : shown)
+      for (const view::ProxyAttempt& attempt : request.attempts) {
         const auto host = std::ranges::find(hosts_, attempt.host);
         if (host == hosts_.end() || !axis.meets(attempt.from, end_time(attempt.outcome))) continue;
         Lane& lane = lanes[static_cast<std::size_t>(host - hosts_.begin())];
@@ -247,17 +247,17 @@ class AmbassadorPanel final : public PanelSource {
   }
 
   // The request of the selected event, or else the latest one.
-  const gui::ProxyRequest* chosen(const run_file::Frame& frame) {
+  const view::ProxyRequest* chosen(const run_file::Frame& frame) {
     const RecordId event = selected_.value_or(frame.event);
     const auto arrived = requests_.until(event);
     return arrived.empty() || requests_.position() < event ? nullptr : &arrived.back();
   }
 
   const run_file::RunFile& file_;
-  gui::ProxyRequests requests_;
-  gui::EndpointHistory endpoints_;
+  view::ProxyRequests requests_;
+  view::EndpointHistory endpoints_;
   std::vector<NodeId> hosts_;
-  std::vector<gui::ProxySpan> outages_;
+  std::vector<view::ProxySpan> outages_;
   Duration bucket_;
   std::map<NodeId, std::vector<Counts>> counts_;  // by host, then by bucket
   bool is_dense_ = false;                         // the latest lanes show counts instead of single attempts

@@ -1,12 +1,12 @@
-#include "presentation/patterns/ambassador/endpoint_history.h"
+#include "view/patterns/ambassador/endpoint_history.h"
 
 #include <algorithm>
 
-#include "patterns/ambassador/ambassador_events.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/caller_resets.h"
 #include "patterns/ambassador/connection_events.h"
-#include "services/calls/caller_resets.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -80,4 +80,4 @@ std::vector<ProxySpan> EndpointHistory::at(RecordId now) const {
   return found;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

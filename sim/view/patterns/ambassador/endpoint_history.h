@@ -7,9 +7,9 @@
 #include <tuple>
 #include <vector>
 
-#include "presentation/record_feed.h"
+#include "view/record_feed.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 enum class ProxyState : std::uint8_t { ejected, removed, unhealthy, panic, certificateExpired };
 
@@ -43,4 +43,4 @@ class EndpointHistory {
   std::map<std::tuple<ProxyState, NodeId, NodeId>, std::vector<ProxySpan>> spans_;
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

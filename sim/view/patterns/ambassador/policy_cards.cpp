@@ -2,15 +2,15 @@
 
 #include <fmt/format.h>
 
+#include "parts/clients/client_events.h"
+#include "parts/protocol/service_events.h"
+#include "parts/server/shared_cache.h"
 #include "patterns/ambassador/connection_events.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/diagrams/timeline.h"
-#include "presentation/record_feed.h"
-#include "run_file/instances.h"
-#include "services/clients/client_events.h"
-#include "services/protocol/service_events.h"
-#include "services/server/shared_cache.h"
+#include "run/run_file/instances.h"
+#include "view/patterns/call_cards.h"
+#include "view/patterns/diagrams/timeline.h"
+#include "view/record_feed.h"
 
 namespace orrery::scene {
 namespace call_cards {
@@ -62,7 +62,7 @@ double ratio_of(std::int64_t part, std::int64_t whole) {
 // Attempts per call. A window also holds the retries of earlier calls, so their ratio can exceed the policy's limit.
 double retry_factor(const RunInput& input, const Link& link, const LinkActivity& calls) {
   const double factor = ratio_of(calls.sent, calls.sent - calls.retries);
-  const bool may_change = std::ranges::count(input.marks.faults(), name_id("configure"), &gui::FaultSpan::verb) > 0;
+  const bool may_change = std::ranges::count(input.marks.faults(), name_id("configure"), &view::FaultSpan::verb) > 0;
   if (may_change || link.call == nullptr || !link.call->policies.has("retry.max_attempts")) return factor;
   return std::min(factor, static_cast<double>(link.call->policies.integer("retry.max_attempts")));
 }
@@ -162,7 +162,7 @@ class PolicyCards final : public Contributor {
       if (const auto* busy = now.frame.state.nodes[index(node)].field(service::kBusyWorkers.id());
           busy == nullptr || 10 * busy->value < 9 * workers)
         return;
-    for (const gui::FaultSpan* fault : input_.marks.inForce(now.frame.event))
+    for (const view::FaultSpan* fault : input_.marks.inForce(now.frame.event))
       for (const Link& link : now.group.links) {
         if (link.call == nullptr || fault->verb != name_id("slow") ||
             std::ranges::find_first_of(fault->hit, link.to->nodes) == fault->hit.end() ||
@@ -174,7 +174,7 @@ class PolicyCards final : public Contributor {
   }
 
   void show_update(const Moment& now) const {
-    const gui::FaultSpan* update = reconfiguration_of(input_, now.group, now.frame.event);
+    const view::FaultSpan* update = reconfiguration_of(input_, now.group, now.frame.event);
     if (update == nullptr) return;
     const auto refusals =
         input_.file.latest_of(RecordKind::event, calls::kPoliciesRefused.id(), update->hit[0], now.frame.event, 1);

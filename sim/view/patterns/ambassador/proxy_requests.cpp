@@ -1,14 +1,14 @@
-#include "presentation/patterns/ambassador/proxy_requests.h"
+#include "view/patterns/ambassador/proxy_requests.h"
 
 #include <algorithm>
 #include <set>
 #include <tuple>
 
-#include "patterns/ambassador/ambassador_events.h"
-#include "presentation/patterns/recording_groups.h"
-#include "services/calls/call_events.h"
+#include "parts/calls/ambassador_events.h"
+#include "parts/calls/call_events.h"
+#include "view/patterns/recording_groups.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -188,4 +188,4 @@ std::vector<NodeId> ProxyRequests::hosts() const {
   return hosts;
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

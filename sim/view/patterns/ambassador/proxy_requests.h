@@ -9,9 +9,9 @@
 #include <span>
 #include <vector>
 
-#include "presentation/record_feed.h"
+#include "view/record_feed.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 enum class AttemptEnd : std::uint8_t { answered, failed, timedOut, givenUp, open, rejected, lost };
 
@@ -90,4 +90,4 @@ class ProxyRequests {
   bool isWaiting_ = false;              // for the serving of the first of them
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "presentation/claim/claim.h"
-#include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/circuit_breaker/breaker_model.h"
-#include "services/calls/breaker/breaker_settings.h"
-#include "services/calls/call_events.h"
+#include "parts/calls/breaker/breaker_settings.h"
+#include "parts/calls/call_events.h"
+#include "view/claim/claim.h"
+#include "view/patterns/call_cards.h"
+#include "view/patterns/circuit_breaker/breaker_model.h"
 
 namespace orrery::scene {
 namespace call_cards {
@@ -18,7 +18,7 @@ struct BreakerView {
   NodeId caller = kNoNode;
   BreakerPeriod phase = {};
   std::int64_t trips = 0, reopenings = 0;
-  std::span<const gui::BreakerLog::Calls::Entry> window = {};
+  std::span<const view::BreakerLog::Calls::Entry> window = {};
   std::int64_t calls = 0, failed = 0, slow = 0, late = 0;
   RecordId opened{};  // the latest opening, if it is among the last few changes
 
@@ -83,7 +83,7 @@ class BreakerCards final : public Contributor {
   BreakerView view_of(const Guarded& link, NodeId caller, NodeId endpoint, RecordId now) const {
     const BreakerSettings& settings = link.settings;
     const bool is_shared = settings.per == BreakerPer::caller && !model_.log(caller, kNoNode).recorded.is_empty();
-    const gui::BreakerLog& log =
+    const view::BreakerLog& log =
         model_.log(caller, is_shared || endpoint != kNoNode ? endpoint : link.to->nodes.front());
     BreakerView view{caller, log.periods.at(now), log.trips.at(now), log.reopenings.at(now)};
     for (const auto& [event, phase] : log.periods.last(3, now))
@@ -342,7 +342,7 @@ class BreakerCards final : public Contributor {
 
   const RunInput input_;
   const std::string claimed_;
-  gui::BreakerModel model_;
+  view::BreakerModel model_;
   std::vector<Guarded> links_;
 };
 

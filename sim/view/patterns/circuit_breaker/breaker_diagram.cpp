@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "presentation/patterns/circuit_breaker/breaker_model.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "services/calls/breaker/breaker_state.h"
-#include "services/calls/breaker/counting_breaker.h"
+#include "parts/calls/breaker/breaker_state.h"
+#include "parts/calls/breaker/counting_breaker.h"
+#include "view/patterns/circuit_breaker/breaker_model.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
 
 namespace orrery::picture::diagrams {
 
@@ -23,10 +23,10 @@ class BreakerDiagram final : public RecordedDiagram {
  private:
   enum class Outcome : std::uint8_t { succeeded, slow, failed, rejected };
   using Phase = BreakerPeriod;
-  using Entry = gui::BreakerLog::Calls::Entry;
+  using Entry = view::BreakerLog::Calls::Entry;
 
-  const gui::BreakerLog& log() const { return model_.log(caller_, target_.nodes.front()); }
-  Outcome outcome_of(const gui::BreakerCall& call) const {
+  const view::BreakerLog& log() const { return model_.log(caller_, target_.nodes.front()); }
+  Outcome outcome_of(const view::BreakerCall& call) const {
     if (call.isRejected) return Outcome::rejected;
     return call.hasFailed ? Outcome::failed : call.took > settings_.slow_call ? Outcome::slow : Outcome::succeeded;
   }
@@ -41,7 +41,7 @@ class BreakerDiagram final : public RecordedDiagram {
   const NodeId caller_;
   const GroupSpec& target_;
   const BreakerSettings settings_;
-  gui::BreakerModel model_;
+  view::BreakerModel model_;
 };
 
 void BreakerDiagram::read_model() {

@@ -1,10 +1,10 @@
-#include "presentation/patterns/circuit_breaker/breaker_model.h"
+#include "view/patterns/circuit_breaker/breaker_model.h"
 
 #include <algorithm>
 
-#include "services/calls/call_events.h"
+#include "parts/calls/call_events.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -90,4 +90,4 @@ std::span<const BreakerLog::Calls::Entry> BreakerLog::window(std::int64_t size, 
   return recorded.last(std::min(static_cast<std::size_t>(size), known), now);
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

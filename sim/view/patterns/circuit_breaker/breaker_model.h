@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "presentation/patterns/diagrams/timeline.h"
-#include "presentation/record_feed.h"
-#include "services/calls/breaker/breaker_history.h"
+#include "parts/calls/breaker/breaker_history.h"
+#include "view/patterns/diagrams/timeline.h"
+#include "view/record_feed.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct BreakerLane {
   NodeId node = kNoNode;  // whose breaker
@@ -75,4 +75,4 @@ class BreakerModel {
   std::vector<std::vector<CallCounts>> counts_;  // by node
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "presentation/patterns/circuit_breaker/breaker_model.h"
-#include "presentation/patterns/panels/outage_spans.h"
-#include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/timeline_axis.h"
-#include "services/calls/call_events.h"
+#include "parts/calls/call_events.h"
+#include "view/patterns/circuit_breaker/breaker_model.h"
+#include "view/patterns/panels/outage_spans.h"
+#include "view/patterns/panels/panel_kinds.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::picture::panels {
 
@@ -27,7 +27,7 @@ class BreakerPanel final : public PanelSource {
     breakers_ = model_.lanes();
     for (std::uint32_t i = 0; i < file_.info().nodes.size(); ++i)
       if (const NodeId node{i};
-          !model_.counts(node).empty() && std::ranges::count(breakers_, node, &gui::BreakerLane::node) == 0)
+          !model_.counts(node).empty() && std::ranges::count(breakers_, node, &view::BreakerLane::node) == 0)
         breakers_.push_back(always_closed(node));
     return has_more;
   }
@@ -37,7 +37,7 @@ class BreakerPanel final : public PanelSource {
     const double height =
         std::clamp(viewport.height / std::max(1.0, static_cast<double>(breakers_.size())), 88.0, 240.0);
     std::vector<Lane> all;
-    for (const gui::BreakerLane& breaker : breakers_) {
+    for (const view::BreakerLane& breaker : breakers_) {
       // Rejections name no breaker, so calls are counted by node.
       const bool has_counts = all.empty() || all.back().subject.node != breaker.node;
       Lane& lane = all.emplace_back(node_lane(file_, breaker.node, has_counts ? height : 50));
@@ -60,13 +60,13 @@ class BreakerPanel final : public PanelSource {
   std::vector<std::string> captions(Instant time) override {
     std::vector<std::string> all;
     all.reserve(breakers_.size());
-    for (const gui::BreakerLane& breaker : breakers_) all.push_back(state_at(breaker, time));
+    for (const view::BreakerLane& breaker : breakers_) all.push_back(state_at(breaker, time));
     return all;
   }
 
   std::string summary(const run_file::Frame& frame) override {
     std::string text;
-    for (const gui::BreakerLane& breaker : breakers_)
+    for (const view::BreakerLane& breaker : breakers_)
       text += fmt::format("{}{}{}: {}\n", file_.node_name(breaker.node), breaker.on.empty() ? "" : " on ", breaker.on,
                           state_at(breaker, frame.time));
     return text;
@@ -74,12 +74,12 @@ class BreakerPanel final : public PanelSource {
 
   Probe probe(std::size_t lane, Instant time) override {
     if (lane >= breakers_.size()) return {};
-    const gui::BreakerLane& breaker = breakers_[lane];
-    const std::vector<gui::CallCounts>& counts = model_.counts(breaker.node);
+    const view::BreakerLane& breaker = breakers_[lane];
+    const std::vector<view::CallCounts>& counts = model_.counts(breaker.node);
     const BreakerPeriod* piece = piece_at(breaker, time);
     if (piece == nullptr || counts.empty()) return {state_at(breaker, time)};
     const auto bucket = static_cast<std::size_t>(time.since_start() / model_.bucket());
-    const gui::CallCounts& here = counts[std::min(bucket, counts.size() - 1)];
+    const view::CallCounts& here = counts[std::min(bucket, counts.size() - 1)];
     return {fmt::format("{}\nin {}: {} succeeded, {} failed, {} rejected", describe(*piece), to_text(model_.bucket()),
                         here.heard - here.failed, here.failed, here.refused),
             event_or_none(piece->began.id)};
@@ -89,24 +89,24 @@ class BreakerPanel final : public PanelSource {
   static constexpr Band kStates{6, 22};
 
   // The model has lanes only for breakers that changed their state.
-  gui::BreakerLane always_closed(NodeId node) const {
-    gui::BreakerLane lane{node, {}, {BreakerPeriod()}};
-    for (const gui::Outage& outage : outages_.of(node)) {
-      if (outage.kind == gui::Outage::Kind::paused) continue;
+  view::BreakerLane always_closed(NodeId node) const {
+    view::BreakerLane lane{node, {}, {BreakerPeriod()}};
+    for (const view::Outage& outage : outages_.of(node)) {
+      if (outage.kind == view::Outage::Kind::paused) continue;
       lane.periods.back().to = outage.from;
       if (outage.to != Instant::max()) lane.periods.emplace_back().began.time = outage.to;
     }
     return lane;
   }
 
-  static const BreakerPeriod* piece_at(const gui::BreakerLane& breaker, Instant time) {
+  static const BreakerPeriod* piece_at(const view::BreakerLane& breaker, Instant time) {
     const auto piece = std::ranges::upper_bound(breaker.periods, time, {}, &BreakerPeriod::to);
     return piece != breaker.periods.end() && piece->from() <= time ? &*piece : nullptr;
   }
 
   static std::string describe(const BreakerPeriod& piece) {
     std::string text(breaker_state_text(piece.state));
-    text += piece.from() == Instant::start() ? " since the start" : " since " + gui::instantText(piece.from());
+    text += piece.from() == Instant::start() ? " since the start" : " since " + view::instantText(piece.from());
     // The counts of a half-open breaker date from before it opened.
     if (const Record& event = piece.began;
         piece.cause == BreakerPeriod::Cause::rule && piece.state != BreakerState::half_open && event.a > 0) {
@@ -117,12 +117,12 @@ class BreakerPanel final : public PanelSource {
     return piece.why.empty() ? text : text + "; " + piece.why;
   }
 
-  static std::string state_at(const gui::BreakerLane& breaker, Instant time) {
+  static std::string state_at(const view::BreakerLane& breaker, Instant time) {
     const BreakerPeriod* piece = piece_at(breaker, time);
     return piece == nullptr ? "down" : describe(*piece);
   }
 
-  void add_counts(Lane& lane, const Axis& axis, const std::vector<gui::CallCounts>& counts) const {
+  void add_counts(Lane& lane, const Axis& axis, const std::vector<view::CallCounts>& counts) const {
     constexpr Colour kLayers[] = {{Ink::refusing}, {Ink::good}, {Ink::down}};
     lane.legend.insert(lane.legend.end(),
                        {{"rejected", kLayers[2]}, {"succeeded", kLayers[1]}, {"failed", kLayers[0]}});
@@ -140,9 +140,9 @@ class BreakerPanel final : public PanelSource {
   }
 
   const run_file::RunFile& file_;
-  gui::BreakerModel model_;
-  gui::Outages outages_;
-  std::vector<gui::BreakerLane> breakers_;
+  view::BreakerModel model_;
+  view::Outages outages_;
+  std::vector<view::BreakerLane> breakers_;
 };
 
 }  // namespace

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "presentation/patterns/cqrs/projection_model.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "run_file/instances.h"
+#include "run/run_file/instances.h"
+#include "view/patterns/cqrs/projection_model.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
 
 namespace orrery::picture::diagrams {
 

@@ -4,13 +4,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "presentation/cards/phrases.h"
-#include "presentation/patterns/cqrs/projection_model.h"
-#include "presentation/patterns/panels/lane_parts.h"
-#include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/patterns/recording_groups.h"
-#include "presentation/record_feed.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
+#include "view/cards/phrases.h"
+#include "view/patterns/cqrs/projection_model.h"
+#include "view/patterns/panels/lane_parts.h"
+#include "view/patterns/panels/panel_kinds.h"
+#include "view/patterns/recording_groups.h"
+#include "view/record_feed.h"
 
 namespace orrery::picture::panels {
 
@@ -30,7 +30,7 @@ class CqrsPanel final : public PanelSource {
   }
 
   static bool applies(const run_file::RunFile& file) {
-    return !gui::groupsWhoseKind(file, is_view).empty() && run_file::scenario_of(file);
+    return !view::groupsWhoseKind(file, is_view).empty() && run_file::scenario_of(file);
   }
 
   bool read(std::size_t events) override {

@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "patterns/cqrs/cqrs_events.h"
-#include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/cqrs/projection_model.h"
-#include "presentation/patterns/event_cards.h"
+#include "parts/events/cqrs_events.h"
+#include "view/patterns/call_cards.h"
+#include "view/patterns/cqrs/projection_model.h"
+#include "view/patterns/event_cards.h"
 
 namespace orrery::scene::events {
 

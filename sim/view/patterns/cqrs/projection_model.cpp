@@ -1,14 +1,14 @@
-#include "presentation/patterns/cqrs/projection_model.h"
+#include "view/patterns/cqrs/projection_model.h"
 
 #include <algorithm>
 
-#include "kit/client_records.h"
-#include "kit/node_kind.h"
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "services/calls/call_events.h"
-#include "services/protocol/service_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/service_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
 
 namespace orrery::picture::diagrams {
 

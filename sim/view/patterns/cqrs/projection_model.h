@@ -9,11 +9,11 @@
 #include <unordered_map>
 #include <vector>
 
-#include "kit/system_graph.h"
-#include "presentation/patterns/diagrams/timeline.h"
-#include "presentation/patterns/replicas/record_index.h"
-#include "services/data/commit_history.h"
-#include "services/metrics/read_ages.h"
+#include "parts/data/commit_history.h"
+#include "parts/kit/system_graph.h"
+#include "parts/metrics/read_ages.h"
+#include "view/patterns/diagrams/timeline.h"
+#include "view/patterns/replicas/record_index.h"
 
 namespace orrery::picture::diagrams {
 

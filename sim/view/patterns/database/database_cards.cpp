@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "kit/measure.h"
-#include "presentation/patterns/replicas/succession.h"
-#include "services/data/log_capture.h"
-#include "services/database/database_events.h"
-#include "services/database/database_kind.h"
+#include "parts/data/log_capture.h"
+#include "parts/database/database_events.h"
+#include "parts/database/database_kind.h"
+#include "parts/kit/measure.h"
+#include "view/patterns/replicas/succession.h"
 
 namespace orrery::scene::replicas {
 

@@ -1,4 +1,4 @@
-#include "presentation/patterns/diagrams/canvas.h"
+#include "view/patterns/diagrams/canvas.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "presentation/cards/phrases.h"
-#include "presentation/text_metrics.h"
+#include "view/cards/phrases.h"
+#include "view/text_metrics.h"
 
 namespace orrery::picture::diagrams {
 

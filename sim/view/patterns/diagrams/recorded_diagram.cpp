@@ -1,15 +1,15 @@
-#include "presentation/patterns/diagrams/recorded_diagram.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "faults/fault.h"
-#include "kit/node_kind.h"
+#include "engine/faults/fault.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/registry.h"
-#include "run_file/event_text.h"
-#include "run_file/instances.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/instances.h"
 
 namespace orrery::picture::diagrams {
 

@@ -8,10 +8,10 @@
 #include <unordered_map>
 #include <vector>
 
-#include "kit/system_graph.h"
-#include "presentation/patterns/diagrams/canvas.h"
-#include "presentation/patterns/diagrams/timeline.h"
-#include "presentation/record_feed.h"
+#include "parts/kit/system_graph.h"
+#include "view/patterns/diagrams/canvas.h"
+#include "view/patterns/diagrams/timeline.h"
+#include "view/record_feed.h"
 
 namespace orrery::picture::diagrams {
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/ids.h"
+#include "base/core/ids.h"
 
 namespace orrery::picture::diagrams {
 

@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "presentation/patterns/event_sourcing/log_model.h"
-#include "services/calls/call_events.h"
+#include "parts/calls/call_events.h"
+#include "parts/events/event_sourcing_events.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
+#include "view/patterns/event_sourcing/log_model.h"
 
 namespace orrery::picture::diagrams {
 

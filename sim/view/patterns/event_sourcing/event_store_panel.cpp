@@ -4,15 +4,15 @@
 
 #include <fmt/format.h>
 
-#include "patterns/event_sourcing/event_domain.h"
+#include "parts/events/event_domain.h"
 #include "patterns/event_sourcing/time_travel.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/patterns/event_sourcing/log_model.h"
-#include "presentation/patterns/panels/lane_parts.h"
-#include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/patterns/recording_groups.h"
-#include "presentation/record_feed.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
+#include "view/cards/phrases.h"
+#include "view/patterns/event_sourcing/log_model.h"
+#include "view/patterns/panels/lane_parts.h"
+#include "view/patterns/panels/panel_kinds.h"
+#include "view/patterns/recording_groups.h"
+#include "view/record_feed.h"
 
 namespace orrery::picture::panels {
 
@@ -37,7 +37,7 @@ class EventStorePanel final : public PanelSource {
   }
 
   static bool applies(const run_file::RunFile& file) {
-    return !gui::groupsWhoseKind(file, has_event_log).empty() && run_file::scenario_of(file);
+    return !view::groupsWhoseKind(file, has_event_log).empty() && run_file::scenario_of(file);
   }
 
   bool read(std::size_t events) override {

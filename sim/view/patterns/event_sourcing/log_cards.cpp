@@ -3,14 +3,14 @@
 
 #include <fmt/format.h>
 
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/events/event_sourcing_events.h"
 #include "patterns/event_sourcing/store_orders.h"
-#include "presentation/claim/claim.h"
-#include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/event_cards.h"
-#include "presentation/patterns/event_sourcing/log_model.h"
-#include "run_file/instances.h"
+#include "run/run_file/instances.h"
+#include "view/claim/claim.h"
+#include "view/patterns/call_cards.h"
+#include "view/patterns/event_cards.h"
+#include "view/patterns/event_sourcing/log_model.h"
 
 namespace orrery::scene::events {
 

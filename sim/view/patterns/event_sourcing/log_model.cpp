@@ -1,14 +1,14 @@
-#include "presentation/patterns/event_sourcing/log_model.h"
+#include "view/patterns/event_sourcing/log_model.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "kit/node_kind.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "services/data/orders.h"
-#include "services/protocol/service_events.h"
+#include "parts/data/orders.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/service_events.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
 
 namespace orrery::picture::diagrams {
 

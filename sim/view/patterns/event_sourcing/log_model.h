@@ -8,12 +8,12 @@
 #include <unordered_map>
 #include <vector>
 
-#include "kit/system_graph.h"
-#include "patterns/event_sourcing/aggregate.h"
+#include "parts/data/commit_history.h"
+#include "parts/events/aggregate.h"
+#include "parts/kit/system_graph.h"
 #include "patterns/event_sourcing/log_progress.h"
-#include "presentation/patterns/diagrams/timeline.h"
-#include "presentation/patterns/replicas/record_index.h"
-#include "services/data/commit_history.h"
+#include "view/patterns/diagrams/timeline.h"
+#include "view/patterns/replicas/record_index.h"
 
 namespace orrery::picture::diagrams {
 

@@ -1,4 +1,4 @@
-#include "presentation/patterns/leader_election/candidacies.h"
+#include "view/patterns/leader_election/candidacies.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,11 +6,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "parts/election/candidate_events.h"
 #include "patterns/leader_election/classic/classic_events.h"
 #include "run/state_text.h"
-#include "services/election/candidate_events.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -206,4 +206,4 @@ std::string Candidacies::queueText(const Contest& contest, Instant time) const {
          });
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

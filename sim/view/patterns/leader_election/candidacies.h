@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "presentation/record_feed.h"
-#include "presentation/ribbon.h"
-#include "services/election/leader_history.h"
+#include "parts/election/leader_history.h"
+#include "view/record_feed.h"
+#include "view/ribbon.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct LeaseRenewal {
   Instant time, expires;
@@ -86,4 +86,4 @@ class Candidacies {
   std::vector<Contest> contests_;
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -3,13 +3,13 @@
 
 #include <fmt/format.h>
 
+#include "parts/election/candidate_events.h"
+#include "parts/election/fenced_task.h"
 #include "patterns/leader_election/classic/classic_events.h"
 #include "patterns/leader_election/lease/stale_writes.h"
-#include "presentation/patterns/leader_election/candidacies.h"
-#include "presentation/patterns/recording_groups.h"
-#include "presentation/patterns/replicas/succession.h"
-#include "services/election/candidate_events.h"
-#include "services/election/fenced_task.h"
+#include "view/patterns/leader_election/candidacies.h"
+#include "view/patterns/recording_groups.h"
+#include "view/patterns/replicas/succession.h"
 
 namespace orrery::scene::replicas {
 
@@ -60,9 +60,9 @@ class CandidateCards final : public GroupCards {
 
   const SystemGraph& system_;
   const GroupSpec* coordinator_;
-  gui::Ribbons roles_;
-  gui::Outages outages_;
-  gui::Candidacies candidacies_;
+  view::Ribbons roles_;
+  view::Outages outages_;
+  view::Candidacies candidacies_;
   Succession succession_;
   RecordIndex records_;
   StaleWrites stale_writes_;
@@ -79,7 +79,7 @@ void CandidateCards::follow(const Record& record) {
 }
 
 void CandidateCards::describe(const GroupScene& scene) {
-  const auto contest = std::ranges::find(candidacies_.contests(), group_.name, &gui::Contest::name);
+  const auto contest = std::ranges::find(candidacies_.contests(), group_.name, &view::Contest::name);
   if (contest == candidacies_.contests().end()) return;
   const std::vector<NodeId> leaders = scene.with_role(group_.nodes, election::kLeader);
   scene.set_summary(group_, succession_.summary(scene, leaders));
@@ -99,14 +99,14 @@ void CandidateCards::describe(const GroupScene& scene) {
       scene.card(node).parts.push_back({.label = {fmt::format("one of {} leaders", leaders.size()), Ink::refusing}});
   }
   if (leaders.size() != 1) return;
-  if (const gui::LeaseRenewal* lease = candidacies_.renewalAt(leaders[0], scene.frame.time);
+  if (const view::LeaseRenewal* lease = candidacies_.renewalAt(leaders[0], scene.frame.time);
       !scene.is_running(leaders[0]) && lease != nullptr && lease->expires > scene.frame.time)
     return scene.say(Rank::transition, "No standby can take over during the lease of " + scene.name(leaders[0]));
   if (!scene.is_running(leaders[0])) return scene.say(Rank::transition, succession_.sentence(scene, leaders[0]));
   // A split brain that is over within a few messages is how Bully hands over.
-  const auto later = std::ranges::upper_bound(contest->splitBrains, scene.frame.time, {}, &gui::Contest::Overlap::to);
-  const gui::Contest::Overlap split =
-      later == contest->splitBrains.begin() ? gui::Contest::Overlap{} : *std::prev(later);
+  const auto later = std::ranges::upper_bound(contest->splitBrains, scene.frame.time, {}, &view::Contest::Overlap::to);
+  const view::Contest::Overlap split =
+      later == contest->splitBrains.begin() ? view::Contest::Overlap{} : *std::prev(later);
   if (split.to - split.from > Duration::milliseconds(100) &&
       split.to >= succession_.tenure(leaders[0], scene.now).since)
     scene.say_dated(Rank::steady, fmt::format("{} leads alone, after {} with a second leader", scene.name(leaders[0]),
@@ -169,7 +169,7 @@ void CandidateCards::add_leases(const GroupScene& scene, NodeSpan queue) const {
   for (const NodeId node : group_.nodes) {
     std::vector<Part> parts;
     const std::int64_t token = scene.field(node, election::kFencingToken);
-    const gui::LeaseRenewal* renewal = candidacies_.renewalAt(node, scene.frame.time);
+    const view::LeaseRenewal* renewal = candidacies_.renewalAt(node, scene.frame.time);
     const bool is_valid = renewal != nullptr && renewal->expires > scene.frame.time;
     if (const std::string left = candidacies_.leaseText(node, scene.frame.time);
         !left.empty() && (token > 0 || !scene.is_running(node))) {
@@ -225,7 +225,7 @@ void CandidateCards::add_vacancy(const GroupScene& scene, NodeSpan queue) const 
   if (!exists(left))
     return scene.say(Rank::transition, fmt::format("The nodes of {} compete for the lease", group_.name));
   const NodeId holder = queue.empty() ? left.node : queue.front();
-  const gui::LeaseRenewal* renewal = candidacies_.renewalAt(holder, scene.frame.time);
+  const view::LeaseRenewal* renewal = candidacies_.renewalAt(holder, scene.frame.time);
   std::string reason = "no candidate has taken over the lease yet";
   if (scene.with_role(coordinator_->nodes, election::kLeader).empty())
     reason = fmt::format("no lease can be renewed while {} is unavailable", coordinator_->name);
@@ -278,7 +278,7 @@ void CandidateCards::add_writes(const GroupScene& scene) const {
 std::unique_ptr<Contributor> candidate_cards(const RunInput& input, const GroupSpec& group) {
   const auto link = std::ranges::find(group.links, std::string_view("election.coordinator"), &Link::key);
   if (link != group.links.end()) return std::make_unique<CandidateCards>(input, group, link->to);
-  if (is_program(*group.kind) || !gui::kindShows(*group.kind, election::kKnownLeader)) return nullptr;
+  if (is_program(*group.kind) || !view::kindShows(*group.kind, election::kKnownLeader)) return nullptr;
   return std::make_unique<CandidateCards>(input, group, nullptr);
 }
 

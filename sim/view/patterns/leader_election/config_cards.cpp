@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "patterns/leader_election/config/config_history.h"
-#include "presentation/patterns/replicas/replica_cards.h"
+#include "view/patterns/replicas/replica_cards.h"
 
 namespace orrery::scene::replicas {
 

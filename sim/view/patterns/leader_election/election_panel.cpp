@@ -6,18 +6,18 @@
 
 #include <fmt/format.h>
 
+#include "parts/election/candidate_events.h"
+#include "parts/election/election_events.h"
 #include "patterns/leader_election/classic/classic_events.h"
-#include "presentation/patterns/leader_election/candidacies.h"
-#include "presentation/patterns/leader_election/raft_model.h"
-#include "presentation/patterns/panels/outage_spans.h"
-#include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/patterns/recording_groups.h"
-#include "presentation/record_feed.h"
-#include "presentation/run_scenario.h"
-#include "presentation/timeline_axis.h"
 #include "run/state_text.h"
-#include "services/election/candidate_events.h"
-#include "services/election/election_events.h"
+#include "view/patterns/leader_election/candidacies.h"
+#include "view/patterns/leader_election/raft_model.h"
+#include "view/patterns/panels/outage_spans.h"
+#include "view/patterns/panels/panel_kinds.h"
+#include "view/patterns/recording_groups.h"
+#include "view/record_feed.h"
+#include "view/run_scenario.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::picture::panels {
 
@@ -33,7 +33,7 @@ class ElectionPanel final : public PanelSource {
         candidacies_(file, roles_, outages_),
         feed_(file, RaftModel::events(), {RecordKind::restarted}) {
     for (const run_file::Link& link : file.links())
-      if (const std::size_t size = gui::setSizeOf(link); size > 0) set_sizes_[link.from] = size;
+      if (const std::size_t size = view::setSizeOf(link); size > 0) set_sizes_[link.from] = size;
   }
 
   // A single Raft server, such as a Kafka controller, has no election worth showing unless it grants leases.
@@ -42,14 +42,14 @@ class ElectionPanel final : public PanelSource {
       return std::ranges::count(file.info().nodes, group, &RunInfo::NodeInfo::group) > 1;
     };
     const auto has_terms = [](const NodeKind& kind) {
-      return kind.make_host == nullptr && gui::kindShows(kind, election::kTerm);
+      return kind.make_host == nullptr && view::kindShows(kind, election::kTerm);
     };
     const auto elects = [](const NodeKind& kind) {
-      return gui::kindShows(kind, election::kKnownLeader) || gui::kindRecords(kind, election::kLeaseExtended.id());
+      return view::kindShows(kind, election::kKnownLeader) || view::kindRecords(kind, election::kLeaseExtended.id());
     };
     return std::ranges::count(file.head().patterns, "leader-election") > 0 ||
-           !gui::groupsWhoseKind(file, elects).empty() ||
-           std::ranges::any_of(gui::groupsWhoseKind(file, has_terms), has_rivals);
+           !view::groupsWhoseKind(file, elects).empty() ||
+           std::ranges::any_of(view::groupsWhoseKind(file, has_terms), has_rivals);
   }
 
   bool read(std::size_t events) override {
@@ -58,7 +58,7 @@ class ElectionPanel final : public PanelSource {
     outages_.update();
     candidacies_.update();
     rows_.clear();
-    for (const gui::Contest& contest : candidacies_.contests())
+    for (const view::Contest& contest : candidacies_.contests())
       for (const NodeId node : contest.nodes) rows_.push_back({node, &contest});
     find_clusters();
     for (const std::vector<NodeId>& cluster : clusters_)
@@ -75,7 +75,7 @@ class ElectionPanel final : public PanelSource {
       lane.caption_y = kLower.middle();
       add_roles(lane, axis, node, contest != nullptr);
       if (contest != nullptr) add_candidacy(lane, axis, *contest, node);
-      for (const gui::RibbonPiece& piece : gui::piecesBetween(terms_.of(node), axis.from(), axis.to()))
+      for (const view::RibbonPiece& piece : view::piecesBetween(terms_.of(node), axis.from(), axis.to()))
         if (Shape* shape = axis.add_span(lane, piece.from, piece.to, kLower, {Ink::term, piece.value, 0.13}))
           shape->text = fmt::format("term {}", piece.value);
       add_outages(lane, axis, outages_.of(node), kUpper);
@@ -86,7 +86,7 @@ class ElectionPanel final : public PanelSource {
 
   std::vector<std::string> captions(Instant time) override {
     std::vector<std::string> all;
-    for (const gui::Contest& contest : candidacies_.contests()) {
+    for (const view::Contest& contest : candidacies_.contests()) {
       const std::vector<NodeId> queue = candidacies_.queueAt(contest, time);
       for (const NodeId node : contest.nodes) {
         const std::string lease = candidacies_.leaseText(node, time);
@@ -104,7 +104,7 @@ class ElectionPanel final : public PanelSource {
 
   std::string summary(const run_file::Frame& frame) override {
     std::string text;
-    for (const gui::Contest& contest : candidacies_.contests()) {
+    for (const view::Contest& contest : candidacies_.contests()) {
       for (const Headline& line : status_of(contest, frame.time)) text += fmt::format("{}\n", line.text);
       for (const NodeId node : contest.nodes)
         text += fmt::format("{}: {}\n", file_.node_name(node), candidate_text(node, frame.time));
@@ -122,8 +122,8 @@ class ElectionPanel final : public PanelSource {
     if (lane >= rows_.size()) return {};
     const auto& [node, contest] = rows_[lane];
     Probe found{contest != nullptr ? candidate_text(node, time) : server_text(node, time)};
-    if (const gui::RibbonPiece* role = gui::pieceAt(roles_.of(node), time)) found.event = role->event;
-    if (const gui::LeaseRenewal* renewal = candidacies_.renewalAt(node, time)) found.event = renewal->event;
+    if (const view::RibbonPiece* role = view::pieceAt(roles_.of(node), time)) found.event = role->event;
+    if (const view::LeaseRenewal* renewal = candidacies_.renewalAt(node, time)) found.event = renewal->event;
     return found;
   }
 
@@ -137,7 +137,7 @@ class ElectionPanel final : public PanelSource {
 
   struct Row {
     NodeId node = kNoNode;
-    const gui::Contest* contest = nullptr;  // null for a Raft server
+    const view::Contest* contest = nullptr;  // null for a Raft server
   };
 
   void find_clusters() {
@@ -153,19 +153,19 @@ class ElectionPanel final : public PanelSource {
     for (auto& [set, members] : by_set) clusters_.push_back(std::move(members));
   }
 
-  std::string role_word(const gui::RibbonPiece& role) const { return state_text(file_.info(), role.value, role.type); }
+  std::string role_word(const view::RibbonPiece& role) const { return state_text(file_.info(), role.value, role.type); }
 
   std::string server_text(NodeId node, Instant time) const {
-    const gui::RibbonPiece* role = gui::pieceAt(roles_.of(node), time);
-    const gui::RibbonPiece* term = gui::pieceAt(terms_.of(node), time);
+    const view::RibbonPiece* role = view::pieceAt(roles_.of(node), time);
+    const view::RibbonPiece* term = view::pieceAt(terms_.of(node), time);
     return role == nullptr || term == nullptr ? "down" : fmt::format("{}, term {}", role_word(*role), term->value);
   }
 
-  bool names_node(const gui::RibbonPiece& known_leader) const {
+  bool names_node(const view::RibbonPiece& known_leader) const {
     return static_cast<std::uint64_t>(known_leader.value) < file_.info().nodes.size();
   }
 
-  std::string known_leader_text(const gui::RibbonPiece& piece) const {
+  std::string known_leader_text(const view::RibbonPiece& piece) const {
     if (!names_node(piece)) return "knows no leader";
     return fmt::format("leader: {}", file_.node_name(NodeId{static_cast<std::uint32_t>(piece.value)}));
   }
@@ -173,27 +173,27 @@ class ElectionPanel final : public PanelSource {
   std::string candidate_text(NodeId node, Instant time) const {
     std::string text = candidacies_.roleText(node, time);
     if (const std::string lease = candidacies_.leaseText(node, time); !lease.empty()) text += "; lease " + lease;
-    if (const gui::RibbonPiece* known = gui::pieceAt(candidacies_.knownLeaders().of(node), time))
+    if (const view::RibbonPiece* known = view::pieceAt(candidacies_.knownLeaders().of(node), time))
       text += "; " + known_leader_text(*known);
     return text;
   }
 
   void add_roles(Lane& lane, const Axis& axis, NodeId node, bool is_candidate) const {
-    for (const gui::RibbonPiece& piece : gui::piecesBetween(roles_.of(node), axis.from(), axis.to())) {
+    for (const view::RibbonPiece& piece : view::piecesBetween(roles_.of(node), axis.from(), axis.to())) {
       const std::string word = is_candidate ? candidacies_.roleText(node, piece.from) : role_word(piece);
       if (Shape* shape = axis.add_state(lane, piece.from, piece.to, kUpper, piece.standing, word)) {
-        shape->tip = fmt::format("{} since {}", word, gui::instantText(piece.from));
+        shape->tip = fmt::format("{} since {}", word, view::instantText(piece.from));
         shape->event = piece.event;
       }
     }
   }
 
   // The time left, as a sawtooth. Renewals within two pixels of the previous tooth are skipped.
-  static void add_lease(Lane& lane, const Axis& axis, const gui::CandidateLease& lease) {
+  static void add_lease(Lane& lane, const Axis& axis, const view::CandidateLease& lease) {
     Shape teeth{.form = Form::series, .fill = {Ink::serving, 0, 0.4}, .stroke = {Ink::serving}};
     const Instant last = std::min(lease.ended, axis.to());
     for (std::size_t i = 0; i < lease.renewals.size(); ++i) {
-      const gui::LeaseRenewal& renewal = lease.renewals[i];
+      const view::LeaseRenewal& renewal = lease.renewals[i];
       const bool is_replaced = i + 1 < lease.renewals.size();
       const Instant from = std::max(axis.from(), renewal.time);
       const Instant to = std::min({is_replaced ? lease.renewals[i + 1].time : last, renewal.expires, last});
@@ -212,14 +212,14 @@ class ElectionPanel final : public PanelSource {
     lane.shapes.push_back(std::move(teeth));
   }
 
-  void add_candidacy(Lane& lane, const Axis& axis, const gui::Contest& contest, NodeId node) const {
-    for (const auto& piece : gui::piecesBetween(candidacies_.knownLeaders().of(node), axis.from(), axis.to()))
+  void add_candidacy(Lane& lane, const Axis& axis, const view::Contest& contest, NodeId node) const {
+    for (const auto& piece : view::piecesBetween(candidacies_.knownLeaders().of(node), axis.from(), axis.to()))
       if (names_node(piece))
         if (Shape* shape = axis.add_span(lane, piece.from, piece.to, kLower, {Ink::owner, piece.value, 0.3}))
           shape->text = known_leader_text(piece);
-    for (const gui::CandidateLease* lease : candidacies_.leasesOf(node)) add_lease(lane, axis, *lease);
-    for (const gui::Contest::Overlap& split : contest.splitBrains)
-      for (const gui::RibbonPiece& piece : gui::piecesBetween(roles_.of(node), split.from, split.to)) {
+    for (const view::CandidateLease* lease : candidacies_.leasesOf(node)) add_lease(lane, axis, *lease);
+    for (const view::Contest::Overlap& split : contest.splitBrains)
+      for (const view::RibbonPiece& piece : view::piecesBetween(roles_.of(node), split.from, split.to)) {
         const Instant from = std::max(split.from, piece.from), to = std::min(split.to, piece.to);
         if (piece.standing != Standing::in_charge || to <= from) continue;
         if (Shape* frame = axis.add_span(lane, from, to, {1.5, kHeight - 3}, {Ink::refusing, 0, 0.2})) {
@@ -253,7 +253,7 @@ class ElectionPanel final : public PanelSource {
     }
   }
 
-  std::vector<Headline> status_of(const gui::Contest& contest, Instant time) const {
+  std::vector<Headline> status_of(const view::Contest& contest, Instant time) const {
     const bool is_split = candidacies_.leadersAt(contest, time).size() > 1;
     std::vector<Headline> lines{{candidacies_.leadersText(contest, time), is_split}};
     if (std::string queue = candidacies_.queueText(contest, time); !queue.empty())
@@ -263,7 +263,7 @@ class ElectionPanel final : public PanelSource {
 
   // Of several elections, that of the selected node, or else one with split brain.
   std::vector<Headline> headlines(Instant time) const {
-    const std::vector<gui::Contest>& all = candidacies_.contests();
+    const std::vector<view::Contest>& all = candidacies_.contests();
     if (all.empty()) return {};
     auto shown =
         std::ranges::find_if(all, [&](const auto& one) { return std::ranges::count(one.nodes, selected_) > 0; });
@@ -322,9 +322,9 @@ class ElectionPanel final : public PanelSource {
   }
 
   const run_file::RunFile& file_;
-  gui::Ribbons roles_, terms_;
-  gui::Outages outages_;
-  gui::Candidacies candidacies_;
+  view::Ribbons roles_, terms_;
+  view::Outages outages_;
+  view::Candidacies candidacies_;
   RecordFeed feed_;
   RaftModel model_;
   std::map<std::string, std::size_t> set_sizes_;  // of the groups that hold several replica sets

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "patterns/leader_election/raft_events.h"
-#include "presentation/patterns/leader_election/raft_set.h"
-#include "presentation/patterns/recording_groups.h"
+#include "parts/raft/raft_events.h"
+#include "view/patterns/leader_election/raft_set.h"
+#include "view/patterns/recording_groups.h"
 
 namespace orrery::scene::replicas {
 
@@ -168,7 +168,7 @@ class RaftCards final : public GroupCards {
   }
 
   void say_rolling_restart(const GroupScene& scene) const {
-    const std::vector<gui::FaultSpan>& faults = marks_.faults();
+    const std::vector<view::FaultSpan>& faults = marks_.faults();
     if (faults.size() != 1 || faults[0].verb != name_id("rolling-restart") || faults[0].began > scene.now ||
         faults[0].hit != group_.nodes || set_size_ < 3 || group_.values.integer("initial_members") != 0)
       return;
@@ -183,7 +183,7 @@ class RaftCards final : public GroupCards {
     if (is_main_ && is_kind(group_, "raft")) say_rolling_restart(scene);
     const ElectionTimers timers = scene.timers(raft::kElectionTimeout);
     std::vector<NodeId> stalled;
-    for (const gui::FaultSpan* fault : marks_.inForce(scene.now))
+    for (const view::FaultSpan* fault : marks_.inForce(scene.now))
       if (fault->verb == name_id("stall")) stalled.insert(stalled.end(), fault->hit.begin(), fault->hit.end());
     for (std::size_t n = 0; n < group_.nodes.size() / set_size_; ++n) {
       const RaftSet set(scene, model_, NodeSpan(group_.nodes).subspan(n * set_size_, set_size_), successions_[n],
@@ -196,7 +196,7 @@ class RaftCards final : public GroupCards {
     }
   }
 
-  const gui::Marks& marks_;
+  const view::Marks& marks_;
   const bool has_sets_, is_main_, has_clients_;
   const std::size_t set_size_;
   RaftModel model_;
@@ -206,7 +206,7 @@ class RaftCards final : public GroupCards {
 }  // namespace
 
 std::unique_ptr<Contributor> raft_cards(const RunInput& input, const GroupSpec& group) {
-  if (group.nodes.size() < 2 || is_program(*group.kind) || !gui::kindRecords(*group.kind, raft::kEntryAppended.id()))
+  if (group.nodes.size() < 2 || is_program(*group.kind) || !view::kindRecords(*group.kind, raft::kEntryAppended.id()))
     return nullptr;
   return std::make_unique<RaftCards>(input, group);
 }

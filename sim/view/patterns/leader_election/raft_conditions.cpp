@@ -1,7 +1,7 @@
 // What the headline says of a Raft group: why it can or cannot commit, and how its leader came to lead.
 #include <algorithm>
 
-#include "presentation/patterns/leader_election/raft_set.h"
+#include "view/patterns/leader_election/raft_set.h"
 
 namespace orrery::scene::replicas {
 

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "patterns/leader_election/raft_events.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "presentation/patterns/leader_election/raft_model.h"
+#include "parts/raft/raft_events.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
+#include "view/patterns/leader_election/raft_model.h"
 
 namespace orrery::picture::diagrams {
 

@@ -1,9 +1,9 @@
-#include "presentation/patterns/leader_election/raft_model.h"
+#include "view/patterns/leader_election/raft_model.h"
 
 #include <algorithm>
 
-#include "patterns/leader_election/raft_events.h"
-#include "patterns/leader_election/raft_messages.h"
+#include "parts/raft/raft_events.h"
+#include "parts/raft/raft_messages.h"
 
 namespace orrery::picture {
 

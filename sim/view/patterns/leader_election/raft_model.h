@@ -6,8 +6,8 @@
 #include <span>
 #include <vector>
 
-#include "presentation/patterns/replicas/record_index.h"
-#include "run_file/run_file.h"
+#include "run/run_file/run_file.h"
+#include "view/patterns/replicas/record_index.h"
 
 namespace orrery::picture {
 

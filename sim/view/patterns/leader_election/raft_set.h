@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "patterns/leader_election/raft_events.h"
-#include "presentation/patterns/leader_election/raft_model.h"
-#include "presentation/patterns/replicas/succession.h"
+#include "parts/raft/raft_events.h"
+#include "view/patterns/leader_election/raft_model.h"
+#include "view/patterns/replicas/succession.h"
 
 namespace orrery::scene::replicas {
 

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
-#include "presentation/deployments.h"
-#include "presentation/patterns/panels/lane_parts.h"
-#include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/record_feed.h"
-#include "presentation/timeline_axis.h"
-#include "run_file/closing.h"
-#include "services/deployment/deployment_events.h"
+#include "parts/deployment/deployment_events.h"
+#include "run/run_file/closing.h"
+#include "view/deployments.h"
+#include "view/patterns/panels/lane_parts.h"
+#include "view/patterns/panels/panel_kinds.h"
+#include "view/record_feed.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::picture::panels {
 
@@ -149,7 +149,7 @@ class InstancesPanel final : public PanelSource {
       if (shape == nullptr) continue;
       shape->text = run_file::phase_text(state.phase);
       if (is_updated) shape->text += fmt::format(", rev {}", state.revision);
-      shape->tip = fmt::format("{} since {}", shape->text, gui::instantText(state.began.time));
+      shape->tip = fmt::format("{} since {}", shape->text, view::instantText(state.began.time));
       shape->event = state.began.id;
     }
     return lane;

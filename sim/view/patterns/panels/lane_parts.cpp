@@ -1,11 +1,11 @@
-#include "presentation/patterns/panels/lane_parts.h"
+#include "view/patterns/panels/lane_parts.h"
 
 #include <algorithm>
 #include <cmath>
 #include <numeric>
 
-#include "presentation/text_metrics.h"
-#include "presentation/theme.h"
+#include "view/text_metrics.h"
+#include "view/theme.h"
 
 namespace orrery::picture::panels {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "core/observed.h"
-#include "presentation/picture.h"
+#include "base/core/observed.h"
+#include "view/picture.h"
 
 namespace orrery::picture::panels {
 

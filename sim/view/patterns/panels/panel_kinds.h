@@ -1,7 +1,7 @@
 // The rows of the table in patterns/panels.cpp.
 #pragma once
 
-#include "presentation/picture.h"
+#include "view/picture.h"
 
 namespace orrery::picture::panels {
 

@@ -3,13 +3,13 @@
 
 #include <fmt/format.h>
 
-#include "presentation/patterns/panels/outage_spans.h"
-#include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/story_events.h"
-#include "presentation/theme.h"
-#include "run_file/event_text.h"
-#include "run_file/instances.h"
-#include "run_file/looks.h"
+#include "run/run_file/event_text.h"
+#include "run/run_file/instances.h"
+#include "run/run_file/looks.h"
+#include "view/patterns/panels/outage_spans.h"
+#include "view/patterns/panels/panel_kinds.h"
+#include "view/story_events.h"
+#include "view/theme.h"
 
 namespace orrery::picture::panels {
 
@@ -30,7 +30,7 @@ class StatesPanel final : public PanelSource {
   }
 
   bool read(std::size_t /*events*/) override {
-    for (gui::Ribbons& ribbons : ribbons_) ribbons.update();
+    for (view::Ribbons& ribbons : ribbons_) ribbons.update();
     outages_.update();
     events_.update();
     rows_.clear();
@@ -52,7 +52,7 @@ class StatesPanel final : public PanelSource {
       std::string field(fields_[row.field].text());
       std::ranges::replace(field, '_', ' ');
       lane.legend = {{field}};
-      for (const gui::RibbonPiece& piece : gui::piecesBetween(pieces_of(row), axis.from(), axis.to())) {
+      for (const view::RibbonPiece& piece : view::piecesBetween(pieces_of(row), axis.from(), axis.to())) {
         const std::string word(file_.name(NameId{static_cast<std::uint32_t>(piece.value)}));
         if (Shape* shape = axis.add_state(lane, piece.from, piece.to, kRibbon, piece.standing, word)) {
           shape->tip = describe(row, piece);
@@ -90,7 +90,7 @@ class StatesPanel final : public PanelSource {
   // A dot that would cover the previous one is omitted.
   void add_events(Lane& lane, const Axis& axis, NodeId node) {
     double free = 0;
-    for (const gui::StoryEvent& event : events_.of(node)) {
+    for (const view::StoryEvent& event : events_.of(node)) {
       const double x = axis.x(event.time);
       if (!axis.meets(event.time, event.time) || x < free) continue;
       free = x + 10 * axis.pixel();
@@ -99,28 +99,28 @@ class StatesPanel final : public PanelSource {
       dot.stroke = {Ink::text};
       dot.event = event.event;
       if (const auto stored = file_.event(event.event))
-        dot.tip = fmt::format("{}: {}", gui::instantText(event.time), teller_.tell(*stored).text);
+        dot.tip = fmt::format("{}: {}", view::instantText(event.time), teller_.tell(*stored).text);
     }
   }
 
-  const std::vector<gui::RibbonPiece>& pieces_of(const Row& row) const { return ribbons_[row.field].of(row.node); }
+  const std::vector<view::RibbonPiece>& pieces_of(const Row& row) const { return ribbons_[row.field].of(row.node); }
 
-  std::string describe(const Row& row, const gui::RibbonPiece& piece) const {
+  std::string describe(const Row& row, const view::RibbonPiece& piece) const {
     return fmt::format("{} since {}", run_file::caption_of(file_.info(), fields_[row.field], piece.value),
-                       gui::instantText(piece.from));
+                       view::instantText(piece.from));
   }
 
   std::string state_at(const Row& row, Instant time) const {
-    const gui::RibbonPiece* piece = gui::pieceAt(pieces_of(row), time);
+    const view::RibbonPiece* piece = view::pieceAt(pieces_of(row), time);
     if (piece != nullptr) return describe(row, *piece);
     return std::string(run_file::absence_text(file_, row.node, file_.last_until(time)));
   }
 
   const run_file::RunFile& file_;
   std::vector<Field> fields_;
-  std::vector<gui::Ribbons> ribbons_;  // by field
-  gui::Outages outages_;
-  gui::StoryEvents events_;
+  std::vector<view::Ribbons> ribbons_;  // by field
+  view::Outages outages_;
+  view::StoryEvents events_;
   run_file::EventTeller teller_;
   std::vector<Row> rows_;
   bool has_captions_ = false;  // the latest lanes have room for them

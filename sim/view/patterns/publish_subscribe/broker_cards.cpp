@@ -1,10 +1,10 @@
 // The cards of brokers: Kafka's partitions on their leaders, a topic's backlog, and MQTT's sessions.
 #include <algorithm>
 
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "presentation/patterns/publish_subscribe/partition_replicas.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
+#include "view/patterns/publish_subscribe/partition_replicas.h"
 
 namespace orrery::scene::events {
 

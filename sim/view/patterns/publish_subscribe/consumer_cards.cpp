@@ -3,15 +3,15 @@
 
 #include <fmt/ranges.h>
 
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/publish_subscribe/partition_replicas.h"
-#include "run_file/instances.h"
-#include "text/percent.h"
+#include "base/text/percent.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
+#include "run/run_file/instances.h"
+#include "view/patterns/call_cards.h"
+#include "view/patterns/publish_subscribe/partition_replicas.h"
 
 namespace orrery::scene::events {
 

@@ -1,4 +1,4 @@
-#include "presentation/patterns/publish_subscribe/message_way.h"
+#include "view/patterns/publish_subscribe/message_way.h"
 
 #include <algorithm>
 #include <map>
@@ -6,13 +6,13 @@
 
 #include <fmt/format.h>
 
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "services/clients/client_events.h"
-#include "services/protocol/service_events.h"
+#include "parts/clients/client_events.h"
+#include "parts/protocol/service_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 using namespace pubsub;
 
@@ -282,4 +282,4 @@ std::vector<Leg> wayOf(std::int64_t operation, std::span<const Record> records, 
   return tracer.take();
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "core/observed.h"
-#include "core/sink.h"
+#include "base/core/observed.h"
+#include "base/core/sink.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // A step, which takes no time, or something that lasts: the publishing, an attempt.
 struct Leg {
@@ -28,4 +28,4 @@ std::optional<std::int64_t> messageOf(const Record& record);
 // In the order in which they began. `records`: operations, domain events, crashes and restarts, in order.
 std::vector<Leg> wayOf(std::int64_t operation, std::span<const Record> records, const RunInfo& info);
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

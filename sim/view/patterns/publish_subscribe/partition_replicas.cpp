@@ -1,11 +1,11 @@
-#include "presentation/patterns/publish_subscribe/partition_replicas.h"
+#include "view/patterns/publish_subscribe/partition_replicas.h"
 
 #include <algorithm>
 #include <map>
 
 #include <fmt/ranges.h>
 
-#include "patterns/publish_subscribe/kafka/leadership.h"
+#include "parts/pubsub/kafka/leadership.h"
 
 namespace orrery::scene::events {
 

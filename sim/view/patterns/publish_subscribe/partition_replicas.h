@@ -1,8 +1,8 @@
 // The replicas of a Kafka topic's partitions at one frame: whom each leader reaches, and who can replace a lost one.
 #pragma once
 
-#include "presentation/patterns/publish_subscribe/topic_cells.h"
-#include "presentation/patterns/replicas/replica_cards.h"
+#include "view/patterns/publish_subscribe/topic_cells.h"
+#include "view/patterns/replicas/replica_cards.h"
 
 namespace orrery::scene::events {
 

@@ -1,20 +1,20 @@
-#include "presentation/patterns/publish_subscribe/subscription_model.h"
+#include "view/patterns/publish_subscribe/subscription_model.h"
 
 #include <algorithm>
 
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "presentation/patterns/publish_subscribe/message_way.h"
-#include "presentation/patterns/recording_groups.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
+#include "view/patterns/publish_subscribe/message_way.h"
+#include "view/patterns/recording_groups.h"
 
 namespace orrery::picture::diagrams {
 
 SubscriptionModel::SubscriptionModel(const RunInfo& info, const GroupSpec& group, TopicSlot slot)
     : group_(group),
       slot_(slot),
-      is_counted_(gui::kindRecords(*group.kind, pubsub::kMessageBegun.id())),
+      is_counted_(view::kindRecords(*group.kind, pubsub::kMessageBegun.id())),
       account_([&group](NodeId node) { return contains(group, node); }) {
   account_.on_start(info);
 }
@@ -48,7 +48,7 @@ bool SubscriptionModel::follow(const Record& record) {
   const auto is = [&](Name name) { return record.name == name.id(); };
   const bool is_retry = ((is(pubsub::kMessageDelivered) || is(pubsub::kWorkFailed)) && record.b > 1) ||
                         (is(pubsub::kMessageForwarded) && record.c == 1);
-  if ((is_retry || is(pubsub::kDeadLettered)) && gui::messageOf(record))
+  if ((is_retry || is(pubsub::kDeadLettered)) && view::messageOf(record))
     problems_.push_back({is_retry ? retried : dead_lettered, record.a, record.time});
   if (is_counted_ && is(pubsub::kDeadLettered) && group_.linked(LinkType::dead_letters) == nullptr) {
     account_.update_losses();

@@ -5,9 +5,9 @@
 #include <map>
 #include <vector>
 
-#include "kit/system_graph.h"
-#include "patterns/publish_subscribe/delivery_account.h"
-#include "presentation/patterns/diagrams/timeline.h"
+#include "parts/kit/system_graph.h"
+#include "parts/pubsub/delivery_account.h"
+#include "view/patterns/diagrams/timeline.h"
 
 namespace orrery::picture::diagrams {
 

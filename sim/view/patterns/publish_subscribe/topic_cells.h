@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "presentation/patterns/event_cards.h"
-#include "presentation/patterns/publish_subscribe/topic_model.h"
+#include "view/patterns/event_cards.h"
+#include "view/patterns/publish_subscribe/topic_model.h"
 
 namespace orrery::scene::events {
 

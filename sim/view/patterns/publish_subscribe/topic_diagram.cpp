@@ -5,11 +5,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "patterns/publish_subscribe/broker_events.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "presentation/patterns/publish_subscribe/topic_model.h"
-#include "presentation/text_metrics.h"
-#include "run_file/instances.h"
+#include "parts/pubsub/broker_events.h"
+#include "run/run_file/instances.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
+#include "view/patterns/publish_subscribe/topic_model.h"
+#include "view/text_metrics.h"
 
 namespace orrery::picture::diagrams {
 

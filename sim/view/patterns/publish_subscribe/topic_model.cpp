@@ -1,18 +1,18 @@
-#include "presentation/patterns/publish_subscribe/topic_model.h"
+#include "view/patterns/publish_subscribe/topic_model.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "patterns/cqrs/cqrs_events.h"
-#include "patterns/event_sourcing/event_sourcing_events.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "services/data/commit_history.h"
-#include "services/protocol/service_events.h"
+#include "parts/data/commit_history.h"
+#include "parts/events/cqrs_events.h"
+#include "parts/events/event_sourcing_events.h"
+#include "parts/protocol/service_events.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/mqtt/mqtt_events.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
 
 namespace orrery::picture::diagrams {
 

@@ -10,10 +10,10 @@
 #include <unordered_map>
 #include <vector>
 
-#include "kit/system_graph.h"
-#include "patterns/publish_subscribe/topic_logs.h"
-#include "presentation/patterns/publish_subscribe/subscription_model.h"
-#include "presentation/patterns/replicas/record_index.h"
+#include "parts/kit/system_graph.h"
+#include "parts/pubsub/topic_logs.h"
+#include "view/patterns/publish_subscribe/subscription_model.h"
+#include "view/patterns/replicas/record_index.h"
 
 namespace orrery::picture::diagrams {
 

@@ -6,13 +6,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "presentation/patterns/panels/lane_parts.h"
-#include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/patterns/publish_subscribe/message_way.h"
-#include "presentation/patterns/publish_subscribe/topic_model.h"
-#include "presentation/record_feed.h"
-#include "presentation/timeline_axis.h"
-#include "run_file/closing.h"
+#include "run/run_file/closing.h"
+#include "view/patterns/panels/lane_parts.h"
+#include "view/patterns/panels/panel_kinds.h"
+#include "view/patterns/publish_subscribe/message_way.h"
+#include "view/patterns/publish_subscribe/topic_model.h"
+#include "view/record_feed.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::picture::panels {
 
@@ -106,7 +106,7 @@ class TopicsPanel final : public PanelSource {
             text += fmt::format("partition {}: {}\n", partition, owner_text(piece));
     }
     if (!way().empty()) text += headline() + "\n";
-    for (const gui::Leg& leg : way()) text += fmt::format("{} {}\n", file_.node_name(leg.node), leg.text);
+    for (const view::Leg& leg : way()) text += fmt::format("{} {}\n", file_.node_name(leg.node), leg.text);
     return text;
   }
 
@@ -122,14 +122,14 @@ class TopicsPanel final : public PanelSource {
   // A message stays selected until another one is, or nothing at all.
   void select(std::optional<RecordId> event, std::optional<NodeId> /*node*/) override {
     const auto selected = event ? file_.event(*event) : std::nullopt;
-    const auto message = selected ? gui::messageOf(selected->record) : std::nullopt;
+    const auto message = selected ? view::messageOf(selected->record) : std::nullopt;
     if ((message || !event) && std::exchange(message_, message) != message) traced_until_.reset();
   }
 
   std::optional<std::pair<Instant, Instant>> focus() const override {
     if (way_.empty()) return std::nullopt;
     Instant last = way_.back().from;
-    for (const gui::Leg& leg : way_)
+    for (const view::Leg& leg : way_)
       if (leg.to != Instant::max()) last = std::max(last, leg.to);
     return std::pair(way_.front().from, last);
   }
@@ -175,7 +175,7 @@ class TopicsPanel final : public PanelSource {
     if (record.node == kNoNode) return;
     samples_.add(record);
     records_.push_back(record);
-    if (const auto message = gui::messageOf(record)) first_events_.try_emplace(*message, record.id);
+    if (const auto message = view::messageOf(record)) first_events_.try_emplace(*message, record.id);
     for (diagrams::TopicModel& topic : topics_) topic.follow(record);
   }
 
@@ -253,7 +253,7 @@ class TopicsPanel final : public PanelSource {
     for (const Subscription::Span& rebalance : one.rebalances()) {
       Shape* shape = axis.add_span(lane, rebalance.from, rebalance.to, {3, kRow - 6}, {Ink::undecided});
       if (shape == nullptr) continue;
-      shape->tip = fmt::format("{} rebalancing since {}", one.group().name, gui::instantText(rebalance.from));
+      shape->tip = fmt::format("{} rebalancing since {}", one.group().name, view::instantText(rebalance.from));
       shape->event = rebalance.event;
       if (rebalance.to > axis.to() || axis.x(rebalance.to) < labelled) continue;
       const double x = axis.x(rebalance.to) + 3 * axis.pixel();
@@ -276,7 +276,7 @@ class TopicsPanel final : public PanelSource {
       Shape* shape = axis.add_span(lane, piece.from, piece.to, {1, kRow - 4}, fill);
       if (shape == nullptr) continue;
       shape->text = owner_text(piece);
-      shape->tip = fmt::format("{}: {} since {}", name, shape->text, gui::instantText(piece.from));
+      shape->tip = fmt::format("{}: {} since {}", name, shape->text, view::instantText(piece.from));
       shape->event = piece.event;
       shape->subject = {"consumer-group", one.group().name, piece.owner};
     }
@@ -284,12 +284,12 @@ class TopicsPanel final : public PanelSource {
   }
 
   // Of a long way, the first and the last steps.
-  const std::vector<gui::Leg>& way() {
+  const std::vector<view::Leg>& way() {
     constexpr std::ptrdiff_t kMostLegs = 40;
     if (std::exchange(traced_until_, seen_) == seen_) return way_;
     way_.clear();
     const auto end = std::ranges::upper_bound(records_, seen_, {}, &Record::time);
-    if (message_) way_ = gui::wayOf(*message_, {records_.begin(), end}, file_.info());
+    if (message_) way_ = view::wayOf(*message_, {records_.begin(), end}, file_.info());
     if (const std::ptrdiff_t more = std::ssize(way_) - kMostLegs; more > 1) {
       const auto first = way_.begin() + kMostLegs * 3 / 4;
       *first = {first->from, first[more].from, first->event,
@@ -302,7 +302,7 @@ class TopicsPanel final : public PanelSource {
   // A dot for each step and a bar for what lasts, with the text on the side that has room.
   std::vector<Lane> way_lanes(const Axis& axis, const Viewport& viewport) {
     std::vector<Lane> all;
-    for (const gui::Leg& leg : way()) {
+    for (const view::Leg& leg : way()) {
       Lane& lane = all.emplace_back(node_lane(file_, leg.node, 18));
       const double left = axis.x(leg.from), right = axis.x(leg.to), gap = 7 * axis.pixel();
       const bool is_step = leg.from == leg.to;
@@ -317,7 +317,7 @@ class TopicsPanel final : public PanelSource {
                             : label_at({left + gap, 8}, leg.text);
       }
       const bool has_length = !is_step && leg.to != Instant::max();
-      mark.tip = label.tip = fmt::format("at {}{}{}: {}", gui::instantText(leg.from), has_length ? ", for " : "",
+      mark.tip = label.tip = fmt::format("at {}{}{}: {}", view::instantText(leg.from), has_length ? ", for " : "",
                                          has_length ? to_text(leg.to - leg.from) : "", leg.text);
       mark.event = label.event = leg.event;
       if (axis.meets(leg.from, leg.to)) lane.shapes.push_back(std::move(mark));
@@ -365,7 +365,7 @@ class TopicsPanel final : public PanelSource {
   Instant seen_ = Instant::max();
   std::map<std::size_t, const Row*> backlogs_;  // by lane
   std::optional<std::int64_t> message_;         // the selected one
-  std::vector<gui::Leg> way_;
+  std::vector<view::Leg> way_;
   std::optional<Instant> traced_until_;  // nothing: way_ is out of date
 };
 

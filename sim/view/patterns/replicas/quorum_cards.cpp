@@ -1,7 +1,7 @@
 // The quorum that a kind declares in NodeKind::needs, on the card of each node that cannot reach it.
 #include <algorithm>
 
-#include "presentation/patterns/replicas/replica_cards.h"
+#include "view/patterns/replicas/replica_cards.h"
 
 namespace orrery::scene::replicas {
 

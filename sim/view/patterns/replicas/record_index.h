@@ -6,8 +6,8 @@
 #include <map>
 #include <span>
 
-#include "core/record.h"
-#include "presentation/patterns/diagrams/timeline.h"
+#include "base/core/record.h"
+#include "view/patterns/diagrams/timeline.h"
 
 namespace orrery::picture {
 

@@ -1,4 +1,4 @@
-#include "presentation/patterns/replicas/replica_cards.h"
+#include "view/patterns/replicas/replica_cards.h"
 
 #include <algorithm>
 #include <tuple>

@@ -6,11 +6,11 @@
 #include <span>
 #include <string>
 
-#include "presentation/cards/content_reader.h"
-#include "presentation/cards/phrases.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "presentation/patterns/replicas/record_index.h"
-#include "presentation/record_feed.h"
+#include "view/cards/content_reader.h"
+#include "view/cards/phrases.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
+#include "view/patterns/replicas/record_index.h"
+#include "view/record_feed.h"
 
 namespace orrery::scene::replicas {
 

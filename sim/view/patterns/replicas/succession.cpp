@@ -1,4 +1,4 @@
-#include "presentation/patterns/replicas/succession.h"
+#include "view/patterns/replicas/succession.h"
 
 #include <fmt/format.h>
 

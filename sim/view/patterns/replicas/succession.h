@@ -1,8 +1,8 @@
 // Who replaced whom as the leader of a replica set, and how long that took.
 #pragma once
 
-#include "presentation/patterns/replicas/replica_cards.h"
-#include "services/election/leader_history.h"
+#include "parts/election/leader_history.h"
+#include "view/patterns/replicas/replica_cards.h"
 
 namespace orrery::scene::replicas {
 

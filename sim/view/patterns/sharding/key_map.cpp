@@ -1,4 +1,4 @@
-#include "presentation/patterns/sharding/key_map.h"
+#include "view/patterns/sharding/key_map.h"
 
 #include <algorithm>
 #include <cmath>

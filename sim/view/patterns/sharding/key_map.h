@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "presentation/patterns/diagrams/canvas.h"
-#include "presentation/patterns/sharding/shard_model.h"
+#include "view/patterns/diagrams/canvas.h"
+#include "view/patterns/sharding/shard_model.h"
 
 namespace orrery::picture::diagrams {
 

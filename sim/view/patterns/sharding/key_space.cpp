@@ -1,13 +1,13 @@
-#include "presentation/patterns/sharding/key_space.h"
+#include "view/patterns/sharding/key_space.h"
 
 #include <algorithm>
 #include <tuple>
 
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/recovered_range.h"
-#include "patterns/sharding/sharding_events.h"
-#include "presentation/ribbon.h"
+#include "view/ribbon.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -225,4 +225,4 @@ double KeySpace::shareOf(NodeId shard, Instant time) const {
   return static_cast<double>(std::prev(after)->second) / static_cast<double>(end_);
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

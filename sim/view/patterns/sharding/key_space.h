@@ -8,10 +8,10 @@
 #include <set>
 #include <vector>
 
-#include "presentation/record_feed.h"
-#include "services/data/shard_map.h"
+#include "parts/data/shard_map.h"
+#include "view/record_feed.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 // A stretch of time in the life of some positions.
 struct KeyStay {
@@ -132,4 +132,4 @@ class UserWaits {
   std::vector<Wait> waits_;
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -4,9 +4,9 @@
 #include <optional>
 #include <set>
 
-#include "patterns/sharding/cassandra/replication.h"
-#include "patterns/sharding/leaderless/quorum_kind.h"
-#include "presentation/patterns/sharding/shard_scene.h"
+#include "parts/sharding/cassandra/replication.h"
+#include "parts/sharding/leaderless/quorum_kind.h"
+#include "view/patterns/sharding/shard_scene.h"
 
 namespace orrery::scene::replicas {
 

@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "patterns/sharding/leaderless/quorum_events.h"
-#include "patterns/sharding/sharding_events.h"
-#include "presentation/claim/claim.h"
-#include "presentation/patterns/sharding/shard_scene.h"
-#include "services/election/candidate_events.h"
+#include "parts/election/candidate_events.h"
+#include "parts/sharding/leaderless/quorum_events.h"
+#include "parts/sharding/sharding_events.h"
+#include "view/claim/claim.h"
+#include "view/patterns/sharding/shard_scene.h"
 
 namespace orrery::scene::replicas {
 

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "patterns/sharding/sharding_events.h"
-#include "presentation/patterns/sharding/shard_scene.h"
-#include "text/percent.h"
+#include "base/text/percent.h"
+#include "parts/sharding/sharding_events.h"
+#include "view/patterns/sharding/shard_scene.h"
 
 namespace orrery::scene::replicas {
 
@@ -17,7 +17,7 @@ void add_hot_spots(const ShardScene& scene) {
   const std::vector<double> shares = model.request_shares(scene.now, scene.frame.time);
   for (std::size_t shard = 0; shard < shares.size(); ++shard) {
     const NodeId node = scene.server_of(shard);
-    const gui::HotSpot* key = model.hot_key(shard, scene.now);
+    const view::HotSpot* key = model.hot_key(shard, scene.now);
     if (key != nullptr &&
         model.number_of(scene.chunks[picture::chunk_index(scene.chunks, key->position)].owner) != shard)
       key = nullptr;

@@ -1,19 +1,19 @@
-#include "presentation/patterns/sharding/shard_model.h"
+#include "view/patterns/sharding/shard_model.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
-#include "kit/store_operations.h"
-#include "patterns/sharding/leaderless/quorum_store.h"
+#include "base/text/percent.h"
+#include "parts/calls/call_events.h"
+#include "parts/kit/client_records.h"
+#include "parts/kit/store_operations.h"
+#include "parts/sharding/leaderless/quorum_store.h"
+#include "parts/sharding/sharding_events.h"
 #include "patterns/sharding/recovered_range.h"
 #include "patterns/sharding/shard_zones.h"
-#include "patterns/sharding/sharding_events.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "services/calls/call_events.h"
-#include "text/percent.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
 
 namespace orrery::picture {
 
@@ -33,8 +33,8 @@ sharding::Keyspace keyspace_of(const ParameterValues& directory) {
   return keyspace;
 }
 
-const gui::KeyStay* stay_at(const std::vector<gui::KeyStay>& stays, RecordId event) {
-  const auto later = std::ranges::upper_bound(stays, event, {}, &gui::KeyStay::event);
+const view::KeyStay* stay_at(const std::vector<view::KeyStay>& stays, RecordId event) {
+  const auto later = std::ranges::upper_bound(stays, event, {}, &view::KeyStay::event);
   return later != stays.begin() && std::prev(later)->holdsAt(event) ? &*std::prev(later) : nullptr;
 }
 
@@ -153,7 +153,7 @@ bool ShardModel::follow_request(const Record& record) {
 
 bool ShardModel::follow_placer(const Record& record) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
-  const gui::KeyStay* stay = stay_at(space_.stripOf(record.a).owned, record.id);
+  const view::KeyStay* stay = stay_at(space_.stripOf(record.a).owned, record.id);
   const bool is_placed = stay != nullptr && stay->event == record.id;
   if (is_placed || is(sharding::kMoveOrdered)) {
     cut(record.a, record.id);
@@ -161,7 +161,7 @@ bool ShardModel::follow_placer(const Record& record) {
   }
   if (is_placed) {
     for (auto chunk = cuts_.lower_bound(record.a); chunk != cuts_.end() && chunk->first < record.b; ++chunk)
-      if (const gui::KeyStay* before = stay_at(space_.stripOf(chunk->first).owned, RecordId{number(record.id) - 1});
+      if (const view::KeyStay* before = stay_at(space_.stripOf(chunk->first).owned, RecordId{number(record.id) - 1});
           before != nullptr && before->shard != record.peer)
         ++rebalance_.change(record.id).moved;
   } else if (is(sharding::kMoveOrdered)) {
@@ -207,18 +207,18 @@ std::vector<Chunk> ShardModel::chunks(RecordId now) const {
     if (since > now) continue;
     if (!all.empty()) all.back().range.to = from;
     Chunk& chunk = all.emplace_back(Chunk{{from, end}});
-    const gui::KeyStrip& strip = space_.stripOf(from);
-    const gui::KeyStay *owned = stay_at(strip.owned, now), *former = stay_at(strip.owned, before);
+    const view::KeyStrip& strip = space_.stripOf(from);
+    const view::KeyStay *owned = stay_at(strip.owned, now), *former = stay_at(strip.owned, before);
     if (owned == nullptr) continue;
     chunk.owner = owned->shard;
     chunk.former = former == nullptr ? owned->shard : former->shard;
     chunk.placed = owned->from;
-    const gui::KeyStay* move = stay_at(strip.moving, now);
+    const view::KeyStay* move = stay_at(strip.moving, now);
     if (move == nullptr) continue;
     chunk.target = move->shard;
     chunk.ordered = move->event;
     chunk.departs = move->from;
-    if (const gui::KeyStay* then = stay_at(strip.owned, move->ended); then != nullptr && then->shard == move->shard)
+    if (const view::KeyStay* then = stay_at(strip.owned, move->ended); then != nullptr && then->shard == move->shard)
       chunk.arrives = move->to;
   }
   return all;
@@ -244,8 +244,8 @@ std::vector<double> ShardModel::request_shares(RecordId now, Instant time) const
   return shares;
 }
 
-const gui::HotSpot* ShardModel::hot_key(std::size_t shard, RecordId now) const {
-  for (const gui::HotSpot& spot : space_.hotSpots())
+const view::HotSpot* ShardModel::hot_key(std::size_t shard, RecordId now) const {
+  for (const view::HotSpot& spot : space_.hotSpots())
     if (spot.stay.holdsAt(now) && number_of(spot.stay.shard) == shard) return &spot;
   return nullptr;
 }

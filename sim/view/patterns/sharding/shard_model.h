@@ -5,11 +5,11 @@
 #include <optional>
 #include <unordered_map>
 
-#include "kit/system_graph.h"
-#include "patterns/sharding/keyspace.h"
-#include "presentation/patterns/replicas/record_index.h"
-#include "presentation/patterns/sharding/key_space.h"
-#include "presentation/picture.h"
+#include "parts/kit/system_graph.h"
+#include "parts/sharding/keyspace.h"
+#include "view/patterns/replicas/record_index.h"
+#include "view/patterns/sharding/key_space.h"
+#include "view/picture.h"
 
 namespace orrery::picture {
 
@@ -75,8 +75,8 @@ class ShardModel {
   // By shard: its share of the last 200 requests. All are 0 if these took more than two seconds.
   std::vector<double> request_shares(RecordId now, Instant time) const;
   // nullptr if the shard has none.
-  const gui::HotSpot* hot_key(std::size_t shard, RecordId now) const;
-  const gui::KeySpace& space() const { return space_; }
+  const view::HotSpot* hot_key(std::size_t shard, RecordId now) const;
+  const view::KeySpace& space() const { return space_; }
   // All events that it was given, except those of requests.
   const RecordIndex& records() const { return records_; }
 
@@ -116,7 +116,7 @@ class ShardModel {
 
   const run_file::RunFile& file_;
   Duration sample_period_;  // between two requests that are shown
-  gui::KeySpace space_;
+  view::KeySpace space_;
   std::map<std::int64_t, RecordId> cuts_;                // the first position of each chunk, and since when it is one
   std::vector<diagrams::Timeline<Membership>> members_;  // by shard
   diagrams::Timeline<Rebalance> rebalance_;

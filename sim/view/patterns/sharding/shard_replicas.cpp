@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "kit/phrase_text.h"
-#include "patterns/sharding/leaderless/quorum_events.h"
-#include "patterns/sharding/sharding_events.h"
-#include "presentation/patterns/sharding/shard_scene.h"
+#include "parts/kit/phrase_text.h"
+#include "parts/sharding/leaderless/quorum_events.h"
+#include "parts/sharding/sharding_events.h"
+#include "view/patterns/sharding/shard_scene.h"
 
 namespace orrery::scene::replicas {
 

@@ -1,8 +1,8 @@
 // A sharded store at one frame, and the steps that describe it in the scene.
 #pragma once
 
-#include "presentation/patterns/replicas/replica_cards.h"
-#include "presentation/patterns/sharding/shard_model.h"
+#include "view/patterns/replicas/replica_cards.h"
+#include "view/patterns/sharding/shard_model.h"
 
 namespace orrery::scene::replicas {
 

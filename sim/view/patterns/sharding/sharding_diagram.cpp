@@ -7,8 +7,8 @@
 #include <fmt/ranges.h>
 
 #include "patterns/sharding/bucket_functions.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "presentation/patterns/sharding/key_map.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
+#include "view/patterns/sharding/key_map.h"
 
 namespace orrery::picture::diagrams {
 
@@ -144,7 +144,7 @@ void ShardingDiagram::draw_shards(Canvas& canvas, const KeyMap& map, RecordId no
     const NodeId node = model_.node_of(shard);
     const ShardModel::Membership membership = model_.membership(shard, now);
     std::string condition = condition_of(model_.nodes_of(shard), now);
-    if (const gui::HotSpot* hot = model_.hot_key(shard, now); condition.empty() && hot != nullptr)
+    if (const view::HotSpot* hot = model_.hot_key(shard, now); condition.empty() && hot != nullptr)
       condition = fmt::format("hot key {}", hot->key);
     const bool is_vacant = !membership.is_member && held[shard].now == 0;
     std::string text = is_vacant          ? std::string(membership.word)

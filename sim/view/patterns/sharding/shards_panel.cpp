@@ -6,13 +6,13 @@
 
 #include <fmt/format.h>
 
-#include "patterns/sharding/sharding_events.h"
-#include "presentation/patterns/panels/lane_parts.h"
-#include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/patterns/recording_groups.h"
-#include "presentation/patterns/sharding/key_space.h"
-#include "presentation/timeline_axis.h"
-#include "text/percent.h"
+#include "base/text/percent.h"
+#include "parts/sharding/sharding_events.h"
+#include "view/patterns/panels/lane_parts.h"
+#include "view/patterns/panels/panel_kinds.h"
+#include "view/patterns/recording_groups.h"
+#include "view/patterns/sharding/key_space.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::picture::panels {
 
@@ -23,14 +23,14 @@ class ShardedStore {
   ShardedStore(const run_file::RunFile& file, std::string group)
       : file_(file), group_(std::move(group)), space_(file, group_), writes_(file) {}
 
-  gui::KeySpace& space() { return space_; }
+  view::KeySpace& space() { return space_; }
   const std::vector<NodeId>& new_shards() const { return new_shards_; }
 
   void read() {
     space_.update();
     writes_.update(space_);
     new_shards_ = space_.shards();
-    for (const gui::KeyStrip& strip : space_.strips()) std::erase(new_shards_, strip.first());
+    for (const view::KeyStrip& strip : space_.strips()) std::erase(new_shards_, strip.first());
   }
 
   Colour colour(NodeId shard, double opacity = 1) const { return {Ink::owner, space_.placeInGroup(shard), opacity}; }
@@ -85,7 +85,7 @@ class ShardedStore {
       text += fmt::format("{} has {}\n", file_.node_name(shard), share_text(shard, now));
     for (const auto& [from, to] : space_.movesAt(now))
       text += fmt::format("{} migrates data to {}\n", file_.node_name(from), file_.node_name(to));
-    for (const gui::HotSpot& spot : space_.hotSpots())
+    for (const view::HotSpot& spot : space_.hotSpots())
       if (spot.stay.from <= now && now < spot.stay.to)
         text += fmt::format("{}% of the requests to {} are for key {}\n", spot.percent,
                             file_.node_name(spot.stay.shard), spot.key);
@@ -94,19 +94,19 @@ class ShardedStore {
 
  private:
   // A chunk is addressed by one of its keys, so a range without writes stands for its shard.
-  Subject subject_of(const gui::KeyStrip& strip, NodeId owner) const {
+  Subject subject_of(const view::KeyStrip& strip, NodeId owner) const {
     const std::optional<std::int64_t> key = writes_.keyIn(strip.range);
     return key ? Subject{"chunk", std::to_string(*key), owner} : Subject{"shard", "", owner};
   }
 
-  void add_strip(Lane& lane, const Axis& axis, const gui::KeyStrip& strip, Band band, double opacity) const {
-    for (const gui::KeyStay& stay : strip.owned) {
+  void add_strip(Lane& lane, const Axis& axis, const view::KeyStrip& strip, Band band, double opacity) const {
+    for (const view::KeyStay& stay : strip.owned) {
       const bool has_moved = stay.shard != strip.first();
       if (!has_moved && opacity < 1) continue;
       Shape* shape = axis.add_span(lane, stay.from, stay.to, band, colour(stay.shard, has_moved ? opacity : 0.42));
       if (shape == nullptr) continue;
       if (band.height >= 10) shape->text = file_.node_name(stay.shard);
-      shape->tip = fmt::format("{} since {}", file_.node_name(stay.shard), gui::instantText(stay.from));
+      shape->tip = fmt::format("{} since {}", file_.node_name(stay.shard), view::instantText(stay.from));
       shape->event = stay.event;
       shape->subject = subject_of(strip, stay.shard);
     }
@@ -115,14 +115,14 @@ class ShardedStore {
   // Each row of pixels shows the strip at its centre. A thinner strip that moved is blended in, so that no migration is
   // invisible.
   void add_owners(Lane& lane, const Axis& axis, double height) const {
-    std::vector<const gui::KeyStrip*> thin;
+    std::vector<const view::KeyStrip*> thin;
     double last_blended = -1;
-    for (const gui::KeyStrip& strip : space_.strips()) {
+    for (const view::KeyStrip& strip : space_.strips()) {
       const double top = std::round(strip.top * height), bottom = std::round(strip.bottom * height);
       if (bottom > top) add_strip(lane, axis, strip, {top, bottom - top - (bottom - top >= 6 ? 1 : 0)}, 1);
       if (bottom == top && strip.owned.size() > 1 && std::exchange(last_blended, top) != top) thin.push_back(&strip);
     }
-    for (const gui::KeyStrip* strip : thin)
+    for (const view::KeyStrip* strip : thin)
       add_strip(lane, axis, *strip, {std::round(strip->top * height), 1},
                 std::clamp((strip->bottom - strip->top) * height, 0.2, 0.9));
   }
@@ -130,8 +130,8 @@ class ShardedStore {
   void add_migrations(Lane& lane, const Axis& axis, double height) const {
     constexpr double kGrid = 3;  // pixels; one mark for each square
     std::set<std::pair<std::int64_t, std::int64_t>> drawn;
-    for (const gui::KeyStrip& strip : space_.strips())
-      for (const gui::KeyStay& stay : strip.moving) {
+    for (const view::KeyStrip& strip : space_.strips())
+      for (const view::KeyStay& stay : strip.moving) {
         const Band band{std::round(strip.top * height), std::max(2.0, std::round((strip.bottom - strip.top) * height))};
         // The marks of strips that are thinner than a pixel would hide their neighbours.
         if (!axis.meets(stay.from, stay.to) || (strip.bottom - strip.top) * height < 1) continue;
@@ -154,21 +154,21 @@ class ShardedStore {
   }
 
   void add_hot_ranges(Lane& lane, const Axis& axis, double height) const {
-    const double thickness = height / gui::HotRanges::kParts;
+    const double thickness = height / view::HotRanges::kParts;
     bool is_labelled = false;
     for (const auto& [from, position] : writes_.all()) {
       // A hot key says more than its range.
-      if (std::ranges::count(space_.hotSpots(), position, &gui::HotSpot::position) > 0) continue;
+      if (std::ranges::count(space_.hotSpots(), position, &view::HotSpot::position) > 0) continue;
       const double top = std::round(space_.placeOf(position) * height - thickness / 2);
       const Band band{std::clamp(top, 0.0, height - thickness), thickness};
-      if (axis.add_span(lane, from, from + gui::HotRanges::kBucket, band, {Ink::refusing}) != nullptr &&
+      if (axis.add_span(lane, from, from + view::HotRanges::kBucket, band, {Ink::refusing}) != nullptr &&
           !std::exchange(is_labelled, true))
         add_note(lane, axis.x(from), band, height, "write hot spot");
     }
   }
 
   void add_hot_keys(Lane& lane, const Axis& axis, double height) const {
-    for (const gui::HotSpot& spot : space_.hotSpots()) {
+    for (const view::HotSpot& spot : space_.hotSpots()) {
       const Band band{std::clamp(space_.placeOf(spot.position) * height - 2, 0.0, height - 4), 4};
       Shape* shape = axis.add_span(lane, spot.stay.from, spot.stay.to, band, {Ink::refusing});
       if (shape == nullptr) continue;
@@ -185,20 +185,20 @@ class ShardedStore {
 
   const run_file::RunFile& file_;
   std::string group_;  // that places the data
-  gui::KeySpace space_;
-  gui::HotRanges writes_;
+  view::KeySpace space_;
+  view::HotRanges writes_;
   std::vector<NodeId> new_shards_;  // without data at the start
 };
 
 class ShardsPanel final : public PanelSource {
  public:
   explicit ShardsPanel(const run_file::RunFile& file) : file_(file), waits_(file) {
-    for (const std::string& group : gui::groupsRecording(file, sharding::kPlaced.id()))
+    for (const std::string& group : view::groupsRecording(file, sharding::kPlaced.id()))
       stores_.emplace_back(file, group);
   }
 
   static bool applies(const run_file::RunFile& file) {
-    return !gui::groupsRecording(file, sharding::kPlaced.id()).empty();
+    return !view::groupsRecording(file, sharding::kPlaced.id()).empty();
   }
 
   bool read(std::size_t /*events*/) override {
@@ -247,9 +247,9 @@ class ShardsPanel final : public PanelSource {
 
   Probe probe(std::size_t lane, Instant time) override {
     if (const std::vector<std::string> shares = captions(time); lane < shares.size()) return {shares[lane]};
-    const auto bucket = static_cast<std::size_t>(time.since_start() / gui::UserWaits::kBucket);
+    const auto bucket = static_cast<std::size_t>(time.since_start() / view::UserWaits::kBucket);
     if (bucket >= waits_.all().size()) return {};
-    const gui::UserWaits::Wait& wait = waits_.all()[bucket];
+    const view::UserWaits::Wait& wait = waits_.all()[bucket];
     return {fmt::format("{} requests took {} on average, {} failed", wait.count, to_text(wait.mean()), wait.failed)};
   }
 
@@ -269,7 +269,7 @@ class ShardsPanel final : public PanelSource {
     is_sorted_ = chooses_sorted_.value_or(std::ranges::any_of(
         stores_, [](ShardedStore& store) { return store.space().strips().size() > kLegibleStrips; }));
     for (ShardedStore& store : stores_)
-      store.space().setOrder(is_sorted_ ? gui::KeySpace::Order::shards : gui::KeySpace::Order::placement);
+      store.space().setOrder(is_sorted_ ? view::KeySpace::Order::shards : view::KeySpace::Order::placement);
   }
 
   // Colours repeat after twelve shards, so a longer key would not help.
@@ -291,15 +291,15 @@ class ShardsPanel final : public PanelSource {
   }
 
   Lane latency_lane(const Axis& axis, double height, Instant seen) const {
-    const std::vector<gui::UserWaits::Wait>& waits = waits_.all();
+    const std::vector<view::UserWaits::Wait>& waits = waits_.all();
     std::vector<Duration> means;
-    for (const gui::UserWaits::Wait& wait : waits)
+    for (const view::UserWaits::Wait& wait : waits)
       if (wait.count > 0) means.push_back(wait.mean());
     Lane lane{.label = "latency", .height = height};
     if (means.empty()) return lane;
     std::ranges::sort(means);
     if (seen >= file_.reached()) lane.legend = {{"up to " + to_text(means.back())}};
-    std::vector<Column> latency = axis.bars(gui::UserWaits::kBucket, waits.size()), errors = latency;
+    std::vector<Column> latency = axis.bars(view::UserWaits::kBucket, waits.size()), errors = latency;
     for (std::size_t n = 0; n < latency.size(); ++n) {
       std::int64_t count = 0, failed = 0;
       for (std::size_t i = latency[n].first; i < latency[n].end; ++i) {
@@ -322,7 +322,7 @@ class ShardsPanel final : public PanelSource {
 
   const run_file::RunFile& file_;
   std::vector<ShardedStore> stores_;
-  gui::UserWaits waits_;
+  view::UserWaits waits_;
   bool is_sorted_ = false;
   std::optional<bool> chooses_sorted_;  // the user
 };

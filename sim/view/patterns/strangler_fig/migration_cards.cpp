@@ -4,8 +4,8 @@
 #include "patterns/strangler_fig/guards.h"
 #include "patterns/strangler_fig/strangler_events.h"
 #include "patterns/strangler_fig/strangler_messages.h"
-#include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/strangler_fig/route_history.h"
+#include "view/patterns/call_cards.h"
+#include "view/patterns/strangler_fig/route_history.h"
 
 namespace orrery::scene {
 namespace call_cards {
@@ -32,11 +32,11 @@ std::string percent_of(std::uint32_t part, std::uint32_t whole) {
 struct RouteView {
   static constexpr std::uint32_t kFewCalls = 10;
 
-  const gui::RouteLane& lane;
+  const view::RouteLane& lane;
   const GroupSpec& service;
-  const gui::RoutePiece& piece;
-  gui::RouteCounts recent, in_stage, total;
-  gui::RouteData data;
+  const view::RoutePiece& piece;
+  view::RouteCounts recent, in_stage, total;
+  view::RouteData data;
   bool has_longer_window;  // for `recent`, than the rates have
 
   Stage stage() const { return piece.step.stage; }
@@ -69,14 +69,14 @@ class FacadeCards {
     const Activity& activity = input_.activity->at(frame);
     std::vector<RouteView> routes;
     routes.reserve(history_.lanes().size());
-    for (const gui::RouteLane& lane : history_.lanes()) {
-      const gui::RoutePiece& piece = lane.piecesUntil(frame.event).back();
+    for (const view::RouteLane& lane : history_.lanes()) {
+      const view::RoutePiece& piece = lane.piecesUntil(frame.event).back();
       // Figures advance in the steps of all other rates.
       const RecordId counted = activity.last > piece.event ? activity.last : frame.event;
       // Shares have the window of those rates too, unless it has too few requests.
-      const gui::RouteCounts windowed =
+      const view::RouteCounts windowed =
           lane.totals.at(counted).counts - lane.totals.at(std::max(activity.after, piece.event)).counts;
-      const gui::RouteCounts recent = history_.recent(lane, counted, frame.time);
+      const view::RouteCounts recent = history_.recent(lane, counted, frame.time);
       const bool is_longer = windowed.requests() < RouteView::kFewCalls;
       routes.push_back({lane, *input_.system.find(lane.name), piece,
                         is_longer || recent.requests() == 0 ? recent : windowed, lane.inStage(counted),
@@ -229,7 +229,7 @@ class FacadeCards {
     if (has_drift(route)) warn(phrase::count(route.data.differing, "row") + " out of sync");
     if (route.is_backfilling())
       parts.push_back({Part::Type::gauge, {phrase::percent(route.data.copied) + " backfilled"}, route.data.copied});
-    if (const gui::RouteCounts& seen = route.in_stage; route.stage() == Stage::shadow && seen.compared > 0) {
+    if (const view::RouteCounts& seen = route.in_stage; route.stage() == Stage::shadow && seen.compared > 0) {
       std::string text = fmt::format("{} of {} differ", seen.differed, phrase::count(seen.compared, "response"));
       if (seen.noisy > 0) text += fmt::format(" (noise {})", percent_of(seen.noisy, seen.controls));
       parts.push_back({.label = {text, seen.differed > 0 ? Ink::undecided : Ink::quiet}});
@@ -392,7 +392,7 @@ class FacadeCards {
 
   const RunInput input_;
   const GroupSpec &facade_, &legacy_;
-  gui::RouteHistory history_;
+  view::RouteHistory history_;
 };
 
 class MigrationCards final : public Contributor {

@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "presentation/patterns/panels/lane_parts.h"
-#include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/patterns/recording_groups.h"
-#include "presentation/patterns/strangler_fig/route_history.h"
-#include "presentation/timeline_axis.h"
-#include "text/percent.h"
+#include "base/text/percent.h"
+#include "view/patterns/panels/lane_parts.h"
+#include "view/patterns/panels/panel_kinds.h"
+#include "view/patterns/recording_groups.h"
+#include "view/patterns/strangler_fig/route_history.h"
+#include "view/timeline_axis.h"
 
 namespace orrery::picture::panels {
 
@@ -21,7 +21,7 @@ class MigrationPanel final : public PanelSource {
     const std::size_t count = facades_of(file).size();
     facades_.reserve(count);
     for (std::size_t facade = 0; facade < count; ++facade)
-      for (const gui::RouteLane& route : facades_.emplace_back(file, facade).lanes()) {
+      for (const view::RouteLane& route : facades_.emplace_back(file, facade).lanes()) {
         routes_.push_back(&route);
         history_of_[&route] = &facades_.back();
       }
@@ -31,7 +31,7 @@ class MigrationPanel final : public PanelSource {
 
   bool read(std::size_t events) override {
     bool has_more = false;
-    for (gui::RouteHistory& history : facades_) has_more |= history.readOn(events);
+    for (view::RouteHistory& history : facades_) has_more |= history.readOn(events);
     return has_more;
   }
 
@@ -44,16 +44,16 @@ class MigrationPanel final : public PanelSource {
     const double full_mismatch = highest_mismatch();
     std::vector<Lane> all;
     all.reserve(routes_.size());
-    for (const gui::RouteLane* route : routes_) {
+    for (const view::RouteLane* route : routes_) {
       Lane& lane = all.emplace_back(Lane{.label = route->name,
                                          .height = height,
                                          .subject = {"route", route->name, route->service},
                                          .caption_y = band.middle()});
-      for (const gui::RoutePiece& piece : route->pieces)
+      for (const view::RoutePiece& piece : route->pieces)
         if (piece.step.stage != Stage::retired) axis.add_span(lane, piece.from, piece.to, band, {Ink::hairline});
       add_data(lane, axis, *route, band);
       add_traffic(lane, axis, *route, band);
-      for (const gui::RoutePiece& piece : route->pieces) {
+      for (const view::RoutePiece& piece : route->pieces) {
         if (!axis.meets(piece.from, piece.to)) continue;
         if (piece.step.stage == Stage::shadow) add_mismatches(lane, axis, *route, piece, band, full_mismatch);
         add_stage(lane, axis, piece, whole);
@@ -65,7 +65,7 @@ class MigrationPanel final : public PanelSource {
   std::vector<std::string> captions(Instant time) override {
     std::vector<std::string> all;
     all.reserve(routes_.size());
-    for (const gui::RouteLane* route : routes_) all.push_back(figure_at(*route, time));
+    for (const view::RouteLane* route : routes_) all.push_back(figure_at(*route, time));
     return all;
   }
 
@@ -75,7 +75,7 @@ class MigrationPanel final : public PanelSource {
 
   std::string summary(const run_file::Frame& frame) override {
     std::string text;
-    for (const gui::RouteLane* route : routes_)
+    for (const view::RouteLane* route : routes_)
       text += fmt::format("{}: {}\n", route->name, describe(*route, frame.time));
     return text;
   }
@@ -87,11 +87,11 @@ class MigrationPanel final : public PanelSource {
 
  private:
   using Stage = strangler::Stage;
-  static constexpr std::size_t kBuckets = gui::RouteHistory::kBuckets + 1;
+  static constexpr std::size_t kBuckets = view::RouteHistory::kBuckets + 1;
   static constexpr Colour kBackfilled{Ink::serving, 0, 0.35};
 
   static std::vector<std::string> facades_of(const run_file::RunFile& file) {
-    return gui::groupsWhoseKind(file, [](const NodeKind& kind) { return kind.name == "facade"; });
+    return view::groupsWhoseKind(file, [](const NodeKind& kind) { return kind.name == "facade"; });
   }
 
   static double rate(std::uint32_t part, std::uint32_t whole) {
@@ -102,7 +102,7 @@ class MigrationPanel final : public PanelSource {
 
   // A percentage of a few requests would contradict the share of a canary.
   static std::string share_text(std::uint32_t part, std::uint32_t all) {
-    return all < gui::RouteHistory::kEnough ? fmt::format("{} of {}", part, all) : percent(rate(part, all));
+    return all < view::RouteHistory::kEnough ? fmt::format("{} of {}", part, all) : percent(rate(part, all));
   }
 
   static std::string word_of(const strangler::Step& step) {
@@ -121,27 +121,27 @@ class MigrationPanel final : public PanelSource {
 
   Instant start_of(std::size_t number) const { return Instant::at(bucket() * static_cast<std::int64_t>(number)); }
 
-  gui::RouteCounts stage_counts(const gui::RouteLane& route, Instant time) const {
+  view::RouteCounts stage_counts(const view::RouteLane& route, Instant time) const {
     return route.inStage(file_.last_until(time));
   }
 
-  gui::RouteCounts recent_counts(const gui::RouteLane& route, Instant time) const {
+  view::RouteCounts recent_counts(const view::RouteLane& route, Instant time) const {
     return history_of_.at(&route)->recent(route, file_.last_until(time), time);
   }
 
   // The rate that fills a band, for all routes.
   double highest_mismatch() const {
     double most = 0.01;
-    for (const gui::RouteLane* route : routes_)
-      for (const gui::RoutePiece& piece : route->pieces) {
+    for (const view::RouteLane* route : routes_)
+      for (const view::RoutePiece& piece : route->pieces) {
         if (piece.step.stage != Stage::shadow) continue;
-        const gui::RouteCounts sum = route->between(piece.from, piece.to);
+        const view::RouteCounts sum = route->between(piece.from, piece.to);
         most = std::max({most, 1.5 * rate(sum.differed, sum.compared), 1.5 * rate(sum.noisy, sum.controls)});
       }
     return most;
   }
 
-  void add_data(Lane& lane, const Axis& axis, const gui::RouteLane& route, Band band) const {
+  void add_data(Lane& lane, const Axis& axis, const view::RouteLane& route, Band band) const {
     std::vector<Column> copied = axis.columns(bucket(), route.data.empty() ? 0 : kBuckets), differing = copied;
     const double first_step = axis.x(route.pieces.front().to);
     std::erase_if(copied, [&](const Column& column) { return column.from >= first_step; });
@@ -154,7 +154,7 @@ class MigrationPanel final : public PanelSource {
   }
 
   // A column stays within one stage, and is as wide as it takes to measure a share. It never bridges a silence.
-  void add_traffic(Lane& lane, const Axis& axis, const gui::RouteLane& route, Band band) const {
+  void add_traffic(Lane& lane, const Axis& axis, const view::RouteLane& route, Band band) const {
     std::vector<Column> shares;
     const std::vector<Column> columns = axis.columns(bucket(), kBuckets, 2);
     const auto piece_of = [&](const Column& column) {
@@ -163,12 +163,12 @@ class MigrationPanel final : public PanelSource {
     const Duration silence = route.totals.latest().silence();
     for (std::size_t n = 0, first = 0; n < columns.size(); ++n) {
       const Instant end = start_of(columns[n].end);
-      const gui::RouteCounts sum = route.between(start_of(columns[first].first), end);
+      const view::RouteCounts sum = route.between(start_of(columns[first].first), end);
       const std::uint32_t all = sum.requests();
       const bool goes_on = n + 1 < columns.size() && piece_of(columns[n]) == piece_of(columns[n + 1]) &&
                            route.between(end, end + silence).requests() > 0 &&
                            (all > 0 || route.between(end - silence, end).requests() > 0);
-      if (all < gui::RouteHistory::kEnough && goes_on) continue;
+      if (all < view::RouteHistory::kEnough && goes_on) continue;
       const double hurt = std::min(1.0, rate(sum.wrong + sum.failed, all));
       shares.push_back({0, 0, columns[first].from, columns[n].to, {hurt, std::max(0.0, rate(sum.toNew, all) - hurt)}});
       first = n + 1;
@@ -179,12 +179,12 @@ class MigrationPanel final : public PanelSource {
   }
 
   // Mismatches are an area and the baseline noise is a line: what exceeds the line is caused by the new service.
-  void add_mismatches(Lane& lane, const Axis& axis, const gui::RouteLane& route, const gui::RoutePiece& piece,
+  void add_mismatches(Lane& lane, const Axis& axis, const view::RouteLane& route, const view::RoutePiece& piece,
                       Band band, double full) const {
     const auto y = [&](double share) { return band.bottom() - band.height * std::min(1.0, share / full); };
     Shape area{.form = Form::series, .fill = {Ink::undecided}}, noise = line_through({}, {Ink::text}, 1.5);
     for (const Column& column : axis.columns(bucket(), std::min(kBuckets, bucket_of(piece.to) + 1))) {
-      const gui::RouteCounts sum = route.between(piece.from, start_of(column.end));
+      const view::RouteCounts sum = route.between(piece.from, start_of(column.end));
       const double x = std::min(column.to, axis.x(piece.to));
       if (sum.compared > 0) area.points.push_back({x, y(rate(sum.differed, sum.compared))});
       if (sum.controls > 0) noise.points.push_back({x, y(rate(sum.noisy, sum.controls))});
@@ -195,7 +195,7 @@ class MigrationPanel final : public PanelSource {
     if (!noise.points.empty()) lane.shapes.push_back(std::move(noise));
   }
 
-  void add_stage(Lane& lane, const Axis& axis, const gui::RoutePiece& piece, Band band) const {
+  void add_stage(Lane& lane, const Axis& axis, const view::RoutePiece& piece, Band band) const {
     Shape name = cell_between(axis.x(piece.from), axis.x(piece.to), {band.top, std::min(13.0, band.height)}, {});
     name.text = piece.isRollback ? "rolled back to " + word_of(piece.step) : word_of(piece.step);
     if (piece.event != RecordId{} && axis.meets(piece.from, piece.from)) {
@@ -203,7 +203,7 @@ class MigrationPanel final : public PanelSource {
       Shape& line = lane.shapes.emplace_back(line_through({{x, band.top}, {x, band.bottom()}},
                                                           {piece.isRollback ? Ink::refusing : Ink::quiet},
                                                           piece.isRollback ? 2 : 1));
-      line.tip = fmt::format("{} at {}", name.text, gui::instantText(piece.from));
+      line.tip = fmt::format("{} at {}", name.text, view::instantText(piece.from));
       line.event = event_or_none(piece.event);
     }
     if (text_width(name.text) + 8 > axis.pixels_between(piece.from, piece.to))
@@ -226,18 +226,18 @@ class MigrationPanel final : public PanelSource {
     return key_lane(entries, pixels);
   }
 
-  std::string figure_at(const gui::RouteLane& route, Instant time) const {
+  std::string figure_at(const view::RouteLane& route, Instant time) const {
     const Stage stage = route.pieceAt(time).step.stage;
     if (stage == Stage::legacy) {
       const double copied = route.dataAt(time).copied;
       return copied > 0 && copied < 1 ? percent(copied) + " backfilled" : "";
     }
     if (stage == Stage::shadow) {
-      const gui::RouteCounts sum = stage_counts(route, time);
+      const view::RouteCounts sum = stage_counts(route, time);
       return fmt::format("{} mismatch, noise {}", percent(rate(sum.differed, sum.compared)),
                          percent(rate(sum.noisy, sum.controls)));
     }
-    const gui::RouteCounts sum = recent_counts(route, time);
+    const view::RouteCounts sum = recent_counts(route, time);
     const std::uint32_t all = sum.toOld + sum.toNew, hurt = sum.wrong + sum.failed;
     if (all == 0) return "no requests";
     if (stage != Stage::canary && sum.toOld + hurt == 0) return {};  // the band says as much
@@ -245,30 +245,30 @@ class MigrationPanel final : public PanelSource {
     return hurt == 0 ? share : fmt::format("{}; {} failed or wrong", share, share_text(std::min(hurt, all), all));
   }
 
-  std::string describe(const gui::RouteLane& route, Instant time) const {
-    const gui::RoutePiece& piece = route.pieceAt(time);
-    const gui::RouteCounts recent = recent_counts(route, time);
-    std::string text = fmt::format("{} since {}", word_of(piece.step), gui::instantText(piece.from));
+  std::string describe(const view::RouteLane& route, Instant time) const {
+    const view::RoutePiece& piece = route.pieceAt(time);
+    const view::RouteCounts recent = recent_counts(route, time);
+    std::string text = fmt::format("{} since {}", word_of(piece.step), view::instantText(piece.from));
     if (const std::uint32_t all = recent.toOld + recent.toNew; all > 0)
       text += fmt::format("; {} of the requests go to the new service", share_text(recent.toNew, all));
     if (piece.step.stage == Stage::shadow) {
-      const gui::RouteCounts sum = stage_counts(route, time);
+      const view::RouteCounts sum = stage_counts(route, time);
       text += fmt::format("; {} of responses differ, baseline noise {}", percent(rate(sum.differed, sum.compared)),
                           percent(rate(sum.noisy, sum.controls)));
     }
     if (recent.wrong > 0) text += fmt::format("; {} wrong responses", recent.wrong);
     if (recent.failed > 0) text += fmt::format("; {} failed requests", recent.failed);
     if (route.data.empty()) return text;
-    const gui::RouteData data = route.dataAt(time);
+    const view::RouteData data = route.dataAt(time);
     if (data.copied < 1) text += fmt::format("; {} backfilled", percent(data.copied));
     if (data.differing > 0) text += fmt::format("; {} entities differ between the two systems", data.differing);
     return text;
   }
 
   const run_file::RunFile& file_;
-  std::vector<gui::RouteHistory> facades_;
-  std::vector<const gui::RouteLane*> routes_;  // of all facades
-  std::map<const gui::RouteLane*, const gui::RouteHistory*> history_of_;
+  std::vector<view::RouteHistory> facades_;
+  std::vector<const view::RouteLane*> routes_;  // of all facades
+  std::map<const view::RouteLane*, const view::RouteHistory*> history_of_;
 };
 
 }  // namespace

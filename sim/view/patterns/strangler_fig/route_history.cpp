@@ -1,12 +1,12 @@
-#include "presentation/patterns/strangler_fig/route_history.h"
+#include "view/patterns/strangler_fig/route_history.h"
 
+#include "parts/calls/call_events.h"
+#include "parts/protocol/store_events.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "presentation/patterns/recording_groups.h"
-#include "presentation/run_scenario.h"
-#include "services/calls/call_events.h"
-#include "services/protocol/store_events.h"
+#include "view/patterns/recording_groups.h"
+#include "view/run_scenario.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 namespace {
 
@@ -240,4 +240,4 @@ bool RouteHistory::readOn(std::size_t count) {
   return feed_->read(count, [&](const run_file::Event& event) { add(event.record); });
 }
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -13,10 +13,10 @@
 
 #include "patterns/strangler_fig/both_sides.h"
 #include "patterns/strangler_fig/guards.h"
-#include "presentation/patterns/diagrams/timeline.h"
-#include "presentation/record_feed.h"
+#include "view/patterns/diagrams/timeline.h"
+#include "view/record_feed.h"
 
-namespace orrery::gui {
+namespace orrery::view {
 
 struct RoutePiece {
   Instant from, to;  // Instant::max(): still so
@@ -130,4 +130,4 @@ class RouteHistory {
   std::vector<Data> data_;                          // by route
 };
 
-}  // namespace orrery::gui
+}  // namespace orrery::view

@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kit/node_kind.h"
+#include "parts/kit/node_kind.h"
 #include "patterns/strangler_fig/route.h"
-#include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "presentation/patterns/strangler_fig/route_history.h"
+#include "view/patterns/diagrams/recorded_diagram.h"
+#include "view/patterns/strangler_fig/route_history.h"
 
 namespace orrery::picture::diagrams {
 
@@ -30,15 +30,15 @@ class StranglerDiagram final : public RecordedDiagram {
  private:
   void read_model() override;
   void draw(Canvas& canvas, RecordId now) const override;
-  void draw_slot(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) const;
-  void draw_bands(Canvas& canvas, const gui::RouteLane& route, const Box& row, double full_width, RecordId now) const;
-  void draw_service(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) const;
-  static void draw_rollback(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now);
-  static Subject subject_of(const gui::RouteLane& route) { return {"route", route.name, route.service}; }
+  void draw_slot(Canvas& canvas, const view::RouteLane& route, const Box& row, RecordId now) const;
+  void draw_bands(Canvas& canvas, const view::RouteLane& route, const Box& row, double full_width, RecordId now) const;
+  void draw_service(Canvas& canvas, const view::RouteLane& route, const Box& row, RecordId now) const;
+  static void draw_rollback(Canvas& canvas, const view::RouteLane& route, const Box& row, RecordId now);
+  static Subject subject_of(const view::RouteLane& route) { return {"route", route.name, route.service}; }
 
   const GroupSpec& facade_;
   const GroupSpec& monolith_;
-  gui::RouteHistory history_;
+  view::RouteHistory history_;
   RecordId reported_{};  // the changes up to this event
 };
 
@@ -56,30 +56,30 @@ StranglerDiagram::StranglerDiagram(const DiagramInput& input, const GroupSpec& f
 void StranglerDiagram::read_model() {
   while (history_.readOn(kEventsPerRead)) {
   }
-  for (const gui::RouteLane& route : history_.lanes()) {
+  for (const view::RouteLane& route : history_.lanes()) {
     for (const auto& entry : route.totals.until(file().last()).subspan(route.totals.until(reported_).size()))
       add_change(entry.value.time);
-    for (const gui::RoutePiece& piece : route.pieces)
+    for (const view::RoutePiece& piece : route.pieces)
       if (piece.event > reported_) add_change(piece.from);
   }
   reported_ = file().last();
 }
 
 void StranglerDiagram::draw(Canvas& canvas, RecordId now) const {
-  const auto requests = [&](const gui::RouteLane& route) {
+  const auto requests = [&](const view::RouteLane& route) {
     return std::int64_t{route.totals.at(now).counts.requests()};
   };
   std::int64_t moved = 0, busiest = 0;
-  std::vector<const gui::RouteLane*> shown;
-  for (const gui::RouteLane& route : history_.lanes()) {
+  std::vector<const view::RouteLane*> shown;
+  for (const view::RouteLane& route : history_.lanes()) {
     if (route.piecesUntil(now).back().step.stage >= Stage::primary) ++moved;
     busiest = std::max(busiest, requests(route));
     shown.push_back(&route);
   }
   // Of too many routes, those in the middle of their migration are shown first.
   if (shown.size() > kRoutesMax) {
-    std::ranges::stable_partition(shown, [&](const gui::RouteLane* route) {
-      const gui::RoutePiece& change = route->piecesUntil(now).back();
+    std::ranges::stable_partition(shown, [&](const view::RouteLane* route) {
+      const view::RoutePiece& change = route->piecesUntil(now).back();
       return change.isRollback || (change.step.stage != Stage::legacy && change.step.stage != Stage::retired);
     });
     shown.resize(kRoutesMax);
@@ -105,7 +105,7 @@ void StranglerDiagram::draw(Canvas& canvas, RecordId now) const {
     canvas.statement({kFacade.right() - 14, kTop + 25, 124}, facade_condition, Ink::refusing).is_bold = true;
 
   for (std::size_t n = 0; n < shown.size(); ++n) {
-    const gui::RouteLane& route = *shown[n];
+    const view::RouteLane& route = *shown[n];
     const Box row = row_of(kRouteRows, n, shown.size(), 126, shown.size() <= 3 ? 10 : 3);
     // All bands have one scale: a route's part of all requests. The constant steadies it during the first requests.
     constexpr double kSteadying = 50;
@@ -119,7 +119,7 @@ void StranglerDiagram::draw(Canvas& canvas, RecordId now) const {
 }
 
 // The route's place in the monolith empties as its traffic moves.
-void StranglerDiagram::draw_slot(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) const {
+void StranglerDiagram::draw_slot(Canvas& canvas, const view::RouteLane& route, const Box& row, RecordId now) const {
   const Step step = route.piecesUntil(now).back().step;
   const Box slot{kMonolith.x + 8, row.y, kMonolith.width - 16, row.height};
   const double left = 1 - new_share_of(step);
@@ -137,7 +137,7 @@ void StranglerDiagram::draw_slot(Canvas& canvas, const gui::RouteLane& route, co
 }
 
 // The bands show the configured shares. A few requests can all go to one side, and a new stage has none yet.
-void StranglerDiagram::draw_bands(Canvas& canvas, const gui::RouteLane& route, const Box& row, double full_width,
+void StranglerDiagram::draw_bands(Canvas& canvas, const view::RouteLane& route, const Box& row, double full_width,
                                   RecordId now) const {
   const Step step = route.piecesUntil(now).back().step;
   const std::optional<run_file::Event> latest = file().event(now);
@@ -163,8 +163,8 @@ void StranglerDiagram::draw_bands(Canvas& canvas, const gui::RouteLane& route, c
   if (step.stage == Stage::shadow) band(kFacade.right(), row.x, 0.2, {Ink::quiet}, "shadow copies").is_dashed = true;
 }
 
-void StranglerDiagram::draw_service(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) const {
-  const gui::RoutePiece& change = route.piecesUntil(now).back();
+void StranglerDiagram::draw_service(Canvas& canvas, const view::RouteLane& route, const Box& row, RecordId now) const {
+  const view::RoutePiece& change = route.piecesUntil(now).back();
   const Stage stage = change.step.stage;
   constexpr std::string_view kStages[] = {"no traffic yet", "shadow: responses unused", "canary: {} of users",
                                           "primary: all users", "migrated: all users"};
@@ -178,7 +178,7 @@ void StranglerDiagram::draw_service(Canvas& canvas, const gui::RouteLane& route,
   else
     card.lines.push_back(
         {fmt::format(fmt::runtime(kStages[static_cast<std::size_t>(stage)]), strangler::to_text(change.step))});
-  const gui::RouteCounts total = route.totals.at(now).counts;
+  const view::RouteCounts total = route.totals.at(now).counts;
   const std::int64_t served = total.toNew, failed = total.failed, wrong = total.wrong;
   if (served > 0)
     card.lines.push_back({fmt::format("{}, {} {}", counted(served, "request"), wrong > failed ? wrong : failed,
@@ -188,14 +188,14 @@ void StranglerDiagram::draw_service(Canvas& canvas, const gui::RouteLane& route,
     card.lines.push_back({fmt::format("{} compared, {} differ", compared, total.differed)});
   std::vector<std::string> steps;
   const auto taken = route.piecesUntil(now).subspan(1);
-  for (const gui::RoutePiece& piece : taken.last(std::min<std::size_t>(3, taken.size())))
+  for (const view::RoutePiece& piece : taken.last(std::min<std::size_t>(3, taken.size())))
     steps.push_back(piece.step.stage == Stage::retired ? "migrated" : strangler::to_text(piece.step));
   if (steps.size() > 1) card.lines.push_back({fmt::format("{}", fmt::join(steps, " → ")), Ink::quiet});
   canvas.card(row, card);
 }
 
-void StranglerDiagram::draw_rollback(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) {
-  const gui::RoutePiece& piece = route.piecesUntil(now).back();
+void StranglerDiagram::draw_rollback(Canvas& canvas, const view::RouteLane& route, const Box& row, RecordId now) {
+  const view::RoutePiece& piece = route.piecesUntil(now).back();
   const std::string_view reason = piece.reasonText();
   const double y = row.bottom() - std::min(18.0, row.height / 5);
   canvas.arrow({{row.x, y}, {kMonolith.right() - 8, y}}, {Ink::refusing}, 3).event = piece.event;

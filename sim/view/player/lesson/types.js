@@ -1,4 +1,4 @@
-// The data that sim/export/lesson writes into a lesson's page. Times are nanoseconds; scenes are referred to by index.
+// The data that sim/teaching/page writes into a lesson's page. Times are nanoseconds; scenes are referred to by index.
 
 /**
  * `stop` is the picture at the stop. `followed` has the messages that lead to the stop and to narrated events.

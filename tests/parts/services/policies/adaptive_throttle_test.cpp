@@ -1,12 +1,12 @@
-#include "services/calls/policies/adaptive_throttle.h"
+#include "parts/calls/policies/adaptive_throttle.h"
 
 #include <utility>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "services/calls/policies/rate_limit.h"
-#include "services/policies/values.h"
+#include "parts/calls/policies/rate_limit.h"
+#include "parts/services/policies/values.h"
 #include "support/instant.h"
 
 using namespace orrery;

@@ -6,9 +6,9 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/calls/policies/hash_ring.h"
-#include "services/calls/policies/maglev_table.h"
-#include "services/policies/hosts.h"
+#include "parts/calls/policies/hash_ring.h"
+#include "parts/calls/policies/maglev_table.h"
+#include "parts/services/policies/hosts.h"
 
 using namespace orrery;
 using orrery::test::hosts;

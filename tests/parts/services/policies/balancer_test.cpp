@@ -1,4 +1,4 @@
-#include "services/calls/policies/balancer.h"
+#include "parts/calls/policies/balancer.h"
 
 #include <algorithm>
 #include <cmath>
@@ -8,9 +8,9 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/calls/policies/balance_least_request.h"
-#include "services/chi_square.h"
-#include "services/form.h"
+#include "parts/calls/policies/balance_least_request.h"
+#include "parts/services/chi_square.h"
+#include "parts/services/form.h"
 
 using namespace orrery;
 using orrery::test::chi_square_excess;

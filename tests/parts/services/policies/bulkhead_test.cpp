@@ -1,4 +1,4 @@
-#include "services/calls/policies/bulkhead.h"
+#include "parts/calls/policies/bulkhead.h"
 
 #include <algorithm>
 #include <optional>
@@ -6,8 +6,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "services/policies/values.h"
+#include "base/core/random.h"
+#include "parts/services/policies/values.h"
 
 using namespace orrery;
 using namespace orrery::literals;

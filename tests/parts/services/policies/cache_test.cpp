@@ -1,12 +1,12 @@
-#include "services/calls/policies/cache.h"
+#include "parts/calls/policies/cache.h"
 
 #include <algorithm>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "services/policies/values.h"
+#include "base/core/random.h"
+#include "parts/services/policies/values.h"
 #include "support/instant.h"
 
 using namespace orrery;

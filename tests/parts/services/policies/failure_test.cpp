@@ -1,11 +1,11 @@
-#include "services/calls/policies/failure.h"
+#include "parts/calls/policies/failure.h"
 
 #include <string>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "services/policies/values.h"
+#include "parts/services/policies/values.h"
 
 using namespace orrery;
 using orrery::test::values;

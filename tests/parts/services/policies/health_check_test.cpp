@@ -1,11 +1,11 @@
-#include "services/calls/policies/health_check.h"
+#include "parts/calls/policies/health_check.h"
 
 #include <string>
 #include <string_view>
 
 #include <catch2/catch.hpp>
 
-#include "services/policies/values.h"
+#include "parts/services/policies/values.h"
 
 using namespace orrery;
 using orrery::test::values;

@@ -1,12 +1,12 @@
-#include "services/calls/policies/hedge.h"
+#include "parts/calls/policies/hedge.h"
 
 #include <optional>
 #include <string>
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "services/policies/values.h"
+#include "base/core/random.h"
+#include "parts/services/policies/values.h"
 
 using namespace orrery;
 using namespace orrery::literals;

@@ -1,4 +1,4 @@
-#include "services/calls/policies/host_set.h"
+#include "parts/calls/policies/host_set.h"
 
 #include <malloc.h>
 
@@ -7,8 +7,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "services/policies/hosts.h"
+#include "base/core/random.h"
+#include "parts/services/policies/hosts.h"
 
 using namespace orrery;
 using orrery::test::hosts;

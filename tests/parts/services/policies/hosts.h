@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "services/calls/policies/host_set.h"
+#include "parts/calls/policies/host_set.h"
 
 namespace orrery::test {
 

@@ -1,4 +1,4 @@
-#include "services/calls/policies/outlier_detection.h"
+#include "parts/calls/policies/outlier_detection.h"
 
 #include <algorithm>
 #include <optional>
@@ -8,9 +8,9 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "services/policies/hosts.h"
-#include "services/policies/values.h"
+#include "base/core/random.h"
+#include "parts/services/policies/hosts.h"
+#include "parts/services/policies/values.h"
 #include "support/instant.h"
 
 using namespace orrery;

@@ -1,4 +1,4 @@
-#include "services/calls/policies/rate_limit.h"
+#include "parts/calls/policies/rate_limit.h"
 
 #include <algorithm>
 #include <optional>
@@ -7,8 +7,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "services/form.h"
+#include "base/core/random.h"
+#include "parts/services/form.h"
 #include "support/instant.h"
 
 using namespace orrery;

@@ -1,4 +1,4 @@
-#include "services/calls/policies/retry_budget.h"
+#include "parts/calls/policies/retry_budget.h"
 
 #include <algorithm>
 #include <limits>
@@ -7,8 +7,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/random.h"
-#include "services/form.h"
+#include "base/core/random.h"
+#include "parts/services/form.h"
 
 using namespace orrery;
 using orrery::test::form;

@@ -1,20 +1,20 @@
-#include "services/calls/policies/rows.h"
+#include "parts/calls/policies/rows.h"
 
 #include <set>
 #include <string_view>
 
 #include <catch2/catch.hpp>
 
-#include "services/calls/policies/adaptive_throttle.h"
-#include "services/calls/policies/balancer.h"
-#include "services/calls/policies/bulkhead.h"
-#include "services/calls/policies/cache.h"
-#include "services/calls/policies/failure.h"
-#include "services/calls/policies/health_check.h"
-#include "services/calls/policies/hedge.h"
-#include "services/calls/policies/outlier_detection.h"
-#include "services/calls/policies/rate_limit.h"
-#include "services/calls/policies/retry_budget.h"
+#include "parts/calls/policies/adaptive_throttle.h"
+#include "parts/calls/policies/balancer.h"
+#include "parts/calls/policies/bulkhead.h"
+#include "parts/calls/policies/cache.h"
+#include "parts/calls/policies/failure.h"
+#include "parts/calls/policies/health_check.h"
+#include "parts/calls/policies/hedge.h"
+#include "parts/calls/policies/outlier_detection.h"
+#include "parts/calls/policies/rate_limit.h"
+#include "parts/calls/policies/retry_budget.h"
 
 using namespace orrery;
 

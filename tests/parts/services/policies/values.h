@@ -5,7 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "services/calls/policies/rows.h"
+#include "parts/calls/policies/rows.h"
 
 namespace orrery::test {
 

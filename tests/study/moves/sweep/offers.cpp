@@ -7,11 +7,11 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "analysis/moves/catalogue.h"
+#include "base/text/words.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/language/settings.h"
-#include "text/words.h"
+#include "study/moves/catalogue.h"
 
 namespace orrery::moves {
 

@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from contextlib import closing
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[4]
 sys.path[:0] = [str(ROOT / "tests" / folder) for folder in ("hostile/sweep", "findings")]
 import suite  # noqa: E402
 from configuration import Configuration  # noqa: E402

@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "builder/references.h"
-#include "core/value_text.h"
+#include "base/core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "study/builder/references.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/solutions.h"
 #include "teaching/challenge/trees.h"
@@ -74,7 +74,7 @@ class HandEdits {
   void avoid(const YamlEntry& group) const {
     // A group that a part added can have any name, and the design may be honest without it.
     const bool is_of_start = has_spot(challenge_.start_tree, {group.key});
-    if (const auto renamed = parse_map(gui::withGroupRenamed(design_.text, group.key, "renamed").value_or(""));
+    if (const auto renamed = parse_map(builder::withGroupRenamed(design_.text, group.key, "renamed").value_or(""));
         renamed && is_of_start)
       add("rename " + group.key, *renamed);
     YamlNode bypassed = design_.tree;

@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "core/random.h"
+#include "base/core/random.h"
 #include "teaching/challenge/edits.h"
 
 namespace orrery::challenge {

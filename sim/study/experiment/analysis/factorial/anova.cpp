@@ -1,4 +1,4 @@
-#include "experiment/analysis/factorial/anova.h"
+#include "study/experiment/analysis/factorial/anova.h"
 
 #include <algorithm>
 #include <cmath>

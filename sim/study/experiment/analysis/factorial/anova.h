@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "experiment/analysis/comparison.h"
-#include "experiment/analysis/factorial/grid.h"
+#include "study/experiment/analysis/comparison.h"
+#include "study/experiment/analysis/factorial/grid.h"
 
 namespace orrery::experiment::factorial {
 

@@ -1,4 +1,4 @@
-#include "experiment/analysis/factorial/breakdown.h"
+#include "study/experiment/analysis/factorial/breakdown.h"
 
 #include <algorithm>
 #include <cmath>

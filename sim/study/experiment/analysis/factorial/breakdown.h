@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "experiment/analysis/factorial/contrast.h"
-#include "experiment/analysis/factorial/design.h"
+#include "study/experiment/analysis/factorial/contrast.h"
+#include "study/experiment/analysis/factorial/design.h"
 
 namespace orrery::experiment::factorial {
 

@@ -1,9 +1,9 @@
-#include "experiment/analysis/factorial/contrast.h"
+#include "study/experiment/analysis/factorial/contrast.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "experiment/analysis/comparison.h"
+#include "study/experiment/analysis/comparison.h"
 
 namespace orrery::experiment::factorial {
 

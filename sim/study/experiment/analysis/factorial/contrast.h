@@ -4,8 +4,8 @@
 #include <cmath>
 #include <utility>
 
-#include "experiment/analysis/factorial/grid.h"
-#include "experiment/analysis/statistics.h"
+#include "study/experiment/analysis/factorial/grid.h"
+#include "study/experiment/analysis/statistics.h"
 
 namespace orrery::experiment::factorial {
 

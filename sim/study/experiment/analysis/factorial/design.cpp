@@ -1,11 +1,11 @@
-#include "experiment/analysis/factorial/design.h"
+#include "study/experiment/analysis/factorial/design.h"
 
 #include <algorithm>
 #include <numeric>
 
-#include "experiment/planning/levels.h"
-#include "experiment/planning/measures.h"
-#include "text/words.h"
+#include "base/text/words.h"
+#include "study/experiment/planning/levels.h"
+#include "study/experiment/planning/measures.h"
 
 namespace orrery::experiment::factorial {
 

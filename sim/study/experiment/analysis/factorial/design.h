@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "experiment/analysis/factorial/grid.h"
-#include "experiment/experiment.h"
+#include "study/experiment/analysis/factorial/grid.h"
+#include "study/experiment/experiment.h"
 
 namespace orrery::experiment::factorial {
 

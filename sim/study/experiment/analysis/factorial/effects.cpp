@@ -1,8 +1,8 @@
-#include "experiment/analysis/factorial/effects.h"
+#include "study/experiment/analysis/factorial/effects.h"
 
 #include <algorithm>
 
-#include "core/check.h"
+#include "base/core/check.h"
 
 namespace orrery::experiment::factorial {
 

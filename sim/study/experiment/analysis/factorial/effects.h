@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "experiment/analysis/factorial/anova.h"
-#include "experiment/analysis/factorial/breakdown.h"
+#include "study/experiment/analysis/factorial/anova.h"
+#include "study/experiment/analysis/factorial/breakdown.h"
 
 namespace orrery::experiment::factorial {
 

@@ -1,4 +1,4 @@
-#include "experiment/analysis/factorial/focus.h"
+#include "study/experiment/analysis/factorial/focus.h"
 
 #include <algorithm>
 #include <map>

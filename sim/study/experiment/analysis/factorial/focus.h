@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "experiment/analysis/factorial/effects.h"
+#include "study/experiment/analysis/factorial/effects.h"
 
 namespace orrery::experiment::factorial {
 

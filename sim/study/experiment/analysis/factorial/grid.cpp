@@ -1,12 +1,12 @@
-#include "experiment/analysis/factorial/grid.h"
+#include "study/experiment/analysis/factorial/grid.h"
 
 #include <algorithm>
 #include <cmath>
 #include <numeric>
 #include <optional>
 
-#include "core/check.h"
-#include "experiment/analysis/comparison.h"
+#include "base/core/check.h"
+#include "study/experiment/analysis/comparison.h"
 
 namespace orrery::experiment::factorial {
 

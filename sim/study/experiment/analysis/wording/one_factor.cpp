@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "experiment/analysis/wording/sentences.h"
+#include "study/experiment/analysis/wording/sentences.h"
 
 namespace orrery::experiment::wording {
 

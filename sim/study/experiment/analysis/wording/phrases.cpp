@@ -1,4 +1,4 @@
-#include "experiment/analysis/wording/phrases.h"
+#include "study/experiment/analysis/wording/phrases.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,13 +6,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/statistic.h"
-#include "experiment/planning/factor_label.h"
-#include "experiment/planning/measures.h"
-#include "kit/captions.h"
+#include "base/core/statistic.h"
+#include "base/text/percent.h"
+#include "parts/kit/captions.h"
 #include "run/metrics.h"
 #include "scenario/expectations/measure_words.h"
-#include "text/percent.h"
+#include "study/experiment/planning/factor_label.h"
+#include "study/experiment/planning/measures.h"
 
 namespace orrery::experiment::wording {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "experiment/analysis/summary.h"
+#include "study/experiment/analysis/summary.h"
 
 namespace orrery::experiment::wording {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "experiment/analysis/wording/phrases.h"
+#include "study/experiment/analysis/wording/phrases.h"
 
 namespace orrery::experiment::wording {
 

@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "experiment/analysis/factorial/focus.h"
-#include "experiment/analysis/wording/sentences.h"
 #include "run/metrics.h"
+#include "study/experiment/analysis/factorial/focus.h"
+#include "study/experiment/analysis/wording/sentences.h"
 
 namespace orrery::experiment::wording {
 
