@@ -94,10 +94,9 @@ include(targets.cmake)
 
 include(profiles.cmake)
 
-foreach(folder text core input engine faults kit services program patterns scenario ledger supervisor findings run
-               reference run_file output presentation editing experiment analysis builder teaching
-               export import screens web commands)
-  add_subdirectory(sim/${folder})
+# A folder includes and links only those before it.
+foreach(folder base engine parts patterns scenario run view study teaching bridges screens apps)
+  orrery_folder(${folder})
 endforeach()
 
 if(ORRERY_GUI)

@@ -24,7 +24,7 @@ orrery_unit(orrery_gui models .)
 orrery_unit(orrery_gui views "^(views|patterns)/")
 orrery_unit(orrery_gui editors "^views/(build|challenge|compare|editor|lesson|parts)/")
 target_include_directories(orrery_gui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(orrery_gui PUBLIC orrery_builder orrery_challenge orrery_editing orrery_lesson orrery_presentation orrery_reference orrery_screens Qt6::Widgets Qt6::Svg orrery_experiment PRIVATE orrery_exercise orrery_export orrery_dispatch GIF::GIF)
+target_link_libraries(orrery_gui PUBLIC orrery_screens Qt6::Widgets Qt6::Svg PRIVATE orrery_apps_common GIF::GIF)
 
 # Linked as an object: nothing refers to a resource's initializer, so an archive would drop it.
 add_library(orrery_style OBJECT style/style.qrc)
@@ -35,6 +35,6 @@ target_link_libraries(orrery_gui INTERFACE orrery_style $<TARGET_OBJECTS:orrery_
 # The window runs scenarios with the command that is built beside it.
 add_executable(orrery_window main.cpp)
 set_target_properties(orrery_window PROPERTIES OUTPUT_NAME orrery-window)
-target_link_libraries(orrery_window PRIVATE orrery_gui orrery_dispatch)
+target_link_libraries(orrery_window PRIVATE orrery_gui orrery_apps_common)
 orrery_compile(orrery_window window)
 add_dependencies(orrery_window orrery-tools)

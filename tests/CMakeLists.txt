@@ -145,10 +145,9 @@ endfunction()
 file(GLOB scenario_folders RELATIVE ${PROJECT_SOURCE_DIR}/scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*)
 list(FILTER scenario_folders EXCLUDE REGEX "^(challenges|exercises|lessons|traces)$|[.]")
 
-foreach(folder text core engine faults kit services patterns composition extension scenario ledger run run_file
-               presentation experiment search export cli published measured hostile planted compatibility input reference lesson
-               program project exercises course_project grade call_graph findings outcome fuzz moves challenge explain network
-               differential weak_points screens python supervisor import class_report)
+# The first twelve mirror sim. The others test the whole product.
+foreach(folder base engine parts patterns scenario run view study teaching bridges screens apps
+               compatibility differential fuzz hostile measured project published)
   add_subdirectory(${folder})
 endforeach()
 if(ORRERY_GUI)
@@ -156,5 +155,5 @@ if(ORRERY_GUI)
 endif()
 
 # Installs Slurm and runs a batch on it: for whoever asks, never with the other tests.
-add_custom_target(slurm_trial COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/slurm/trial.sh $<TARGET_FILE:orrery>
+add_custom_target(slurm_trial COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/study/slurm/trial.sh $<TARGET_FILE:orrery>
   DEPENDS orrery-tools USES_TERMINAL)

@@ -1,6 +1,21 @@
-file(GLOB moves RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */*moves.cpp)  # sim/study/moves compiles them
-orrery_library(services hot EXCEPT ${moves}
-  LINKS orrery_kit
-  PRIVATE_LINKS PkgConfig::sleef PkgConfig::xxhash)
-orrery_unit(orrery_services components .)
-orrery_unit(orrery_services calls ^calls/)
+orrery_sources(kit hot ^kit/ LINKS PkgConfig::xxhash)
+orrery_sources(calls hot ^calls/ LINKS PkgConfig::sleef PkgConfig::xxhash)
+orrery_sources(raft hot "^raft/[^/]*$")
+orrery_sources(protocols warm "^(raft|pubsub|sharding)/")
+if(EMSCRIPTEN)
+  list(REMOVE_ITEM sources_left program/process_tree.cpp)
+endif()
+orrery_sources(program warm ^program/)
+orrery_sources(components hot . LINKS PkgConfig::sleef PkgConfig::xxhash)
+orrery_library(LINKS orrery_engine)
+
+if(EMSCRIPTEN)
+  set(bridge ${CMAKE_CURRENT_SOURCE_DIR}/program/program_process_web.js)
+  target_link_options(orrery_parts INTERFACE --js-library=${bridge})
+  set_property(TARGET orrery_parts PROPERTY INTERFACE_LINK_DEPENDS ${bridge})
+  foreach(file sim/parts/program/orrery.py sim/parts/program/orrery_web.py docs/reference/python-api.md)
+    cmake_path(GET file FILENAME name)
+    target_link_options(orrery_parts INTERFACE --embed-file=${PROJECT_SOURCE_DIR}/${file}@/share/orrery/python/${name})
+    set_property(TARGET orrery_parts APPEND PROPERTY INTERFACE_LINK_DEPENDS ${PROJECT_SOURCE_DIR}/${file})
+  endforeach()
+endif()

@@ -1,6 +1,9 @@
-orrery_library(run warm
-  LINKS orrery_core orrery_faults orrery_findings orrery_scenario nlohmann_json::nlohmann_json
-  PRIVATE_LINKS orrery_engine orrery_ledger orrery_supervisor PkgConfig::xxhash)
+orrery_sources(findings warm ^findings/)
+orrery_sources(ledger warm ^ledger/)
+orrery_sources(run_file hot ^run_file/ LINKS SQLite3::SQLite3)
+orrery_sources(supervisor cold ^supervisor/)
+orrery_sources(run warm . LINKS PkgConfig::xxhash)
+orrery_library(LINKS orrery_scenario)
 
 if(EMSCRIPTEN)
   target_link_options(orrery_run INTERFACE --js-library=${CMAKE_CURRENT_SOURCE_DIR}/launch_web.js)

@@ -1,4 +1,20 @@
-orrery_library(scenario cold
-  LINKS orrery_input orrery_registry
-  PRIVATE_LINKS yaml-cpp nlohmann_json::nlohmann_json)
-orrery_unit(orrery_scenario all .)
+orrery_sources(editing cold ^editing/)
+orrery_library(editing LINKS orrery_scenario)
+
+# The glossary is compiled in, because it refers to the names that this build declares.
+file(GLOB glossaries RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/patterns/*/glossary.yaml)
+foreach(path ${glossaries})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${path})
+  file(READ ${PROJECT_SOURCE_DIR}/${path} text)
+  cmake_path(GET path PARENT_PATH pattern)
+  cmake_path(GET pattern FILENAME pattern)
+  string(REPLACE "_" "-" pattern ${pattern})
+  string(APPEND glossary_rows "{\"${path}\", \"${pattern}\", R\"glossary(${text})glossary\"},\n")
+endforeach()
+configure_file(reference/glossary_files.cpp.in glossary_files.cpp @ONLY)
+
+orrery_sources(reference cold ^reference/)
+target_sources(orrery_scenario.reference PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/glossary_files.cpp)
+target_compile_options(orrery_scenario.reference PRIVATE -Wno-overlength-strings)
+orrery_sources(loader cold . LINKS yaml-cpp)
+orrery_library(LINKS orrery_patterns)

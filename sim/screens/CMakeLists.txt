@@ -1,2 +1,2 @@
-orrery_library(screens cold LINKS orrery_challenge orrery_editing nlohmann_json::nlohmann_json
-  PRIVATE_LINKS orrery_experiment orrery_export orrery_moves orrery_reference)
+orrery_sources(screens cold .)
+orrery_library(LINKS orrery_bridges)

@@ -3,7 +3,7 @@ find_package(benchmark REQUIRED)
 add_executable(orrery_bench batch.cpp bench_main.cpp event_log.cpp memory.cpp phold.cpp program_node.cpp
                             raft_actors.cpp raft_world.cpp run_file.cpp side_by_side.cpp warm_run.cpp)
 target_include_directories(orrery_bench PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(orrery_bench PRIVATE orrery_experiment orrery_run orrery_run_file orrery_patterns orrery_engine PkgConfig::simgrid
+target_link_libraries(orrery_bench PRIVATE orrery_study PkgConfig::simgrid
                                            benchmark::benchmark)
 target_link_libraries(orrery_bench PRIVATE orrery_hot_flags orrery_locations)
 target_precompile_headers(orrery_bench REUSE_FROM orrery_hot_headers)

@@ -6,3 +6,7 @@ orrery_tests(engine
   LINKS orrery_engine)
 # Most cases fork, and each child would load SimGrid again.
 target_link_libraries(engine_tests PRIVATE -Wl,--no-as-needed PkgConfig::simgrid)
+
+foreach(folder faults network)
+  add_subdirectory(${folder})
+endforeach()

@@ -2,7 +2,7 @@ file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
 list(REMOVE_ITEM sources replay_main.cpp)
 add_executable(reader_fuzzer ${sources})
 target_compile_options(reader_fuzzer PRIVATE -Wno-missing-field-initializers)
-target_link_libraries(reader_fuzzer PRIVATE orrery_tools orrery_run_file orrery_import)
+target_link_libraries(reader_fuzzer PRIVATE orrery_apps)
 
 if(ORRERY_FUZZ)
   # Built by run.sh with the preset `fuzz`, which instruments every library.

@@ -10,7 +10,7 @@ target_include_directories(orrery_window_test_flags INTERFACE ${PROJECT_SOURCE_D
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.cpp)
 orrery_tests(gui PROFILE window_test
   SOURCES gui_main.cpp ${sources}
-  LINKS orrery_export orrery_gui Qt6::Test GIF::GIF)
+  LINKS orrery_gui Qt6::Test GIF::GIF)
 target_compile_definitions(gui_tests PRIVATE ORRERY_QT_PLATFORM="offscreen")
 orrery_tests_need(orrery_window)
 

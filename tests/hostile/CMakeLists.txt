@@ -4,7 +4,7 @@ target_link_libraries(orrery_hostile PUBLIC orrery_run)
 
 # ./orrery sweep is sweep/sweep.py; this program runs its scenarios.
 add_executable(orrery_sweep runner.cpp)
-target_link_libraries(orrery_sweep PRIVATE orrery_fuzz)
+target_link_libraries(orrery_sweep PRIVATE orrery_study)
 orrery_compile(orrery_sweep test)
 
 orrery_python_test("hostile: sweep" sweep/sweep_test.py

@@ -1,5 +1,5 @@
 add_library(orrery_published_results OBJECT custom_election.cpp measurement.cpp placement_test.cpp)
-target_link_libraries(orrery_published_results PUBLIC orrery_experiment orrery_test_main)
+target_link_libraries(orrery_published_results PUBLIC orrery_study orrery_test_main)
 orrery_compile(orrery_published_results test)
 
 # ./orrery published

@@ -29,3 +29,7 @@ orrery_at_test_time(twin "
     set_tests_properties([[run: the twin has the same fingerprints]] PROPERTIES
       FIXTURES_REQUIRED twin ENVIRONMENT [[ORRERY_TWIN=${twin}/sim/cli/orrery]] LABELS [[long;nightly]])
   endif()")
+
+foreach(folder composition findings ledger outcome run_file supervisor)
+  add_subdirectory(${folder})
+endforeach()

@@ -9,3 +9,5 @@ orrery_python_test("scenario: idle settings" idle_settings_test.py)
 orrery_python_test("scenario: upgrade" upgrade_test.py)
 orrery_python_test("scenario: labels" labels_test.py)
 orrery_python_test("scenario: percentiles" percentiles_test.py)
+
+add_subdirectory(reference)

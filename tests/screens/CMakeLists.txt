@@ -1,4 +1,4 @@
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.cpp)
 orrery_tests(screens
   SOURCES ${sources}
-  LINKS orrery_screens orrery_weak_points orrery_fuzz)
+  LINKS orrery_screens)

@@ -16,10 +16,13 @@ namespace orrery {
 struct Scenario;
 }
 
-namespace orrery::gui {
-
+namespace orrery::view {
 struct AdminCommand;
 class Marks;
+}  // namespace orrery::view
+
+namespace orrery::gui {
+
 class RunSession;
 
 // Adds the commands that concern the subject, and those that end the faults on its node. False if there are none, as

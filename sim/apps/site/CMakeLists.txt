@@ -12,7 +12,7 @@ target_compile_options(web_libcxx PRIVATE -w -O2 -D_LIBCPP_BUILDING_LIBRARY -DLI
 set_target_properties(web_libcxx PROPERTIES UNITY_BUILD OFF)
 
 add_executable(orrery_module entry.cpp)
-target_link_libraries(orrery_module PRIVATE orrery_web web_libcxx)
+target_link_libraries(orrery_module PRIVATE orrery_apps_web web_libcxx)
 file(GLOB_RECURSE scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*)
 set_target_properties(orrery_module PROPERTIES
   OUTPUT_NAME orrery RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/module LINK_DEPENDS "${scenarios}")

@@ -1,5 +1,5 @@
 # Debian 13's Emscripten, as fetch.sh unpacks it. It drives the system's clang-19, which Debian 12 has too.
-cmake_path(SET ORRERY_WEB_DEPS NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../../build/web-deps)
+cmake_path(SET ORRERY_WEB_DEPS NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../../../build/web-deps)
 set(emscripten ${ORRERY_WEB_DEPS}/emscripten/share/emscripten)
 if(NOT EXISTS ${emscripten}/emcc)
   message(FATAL_ERROR "Emscripten has not been fetched: run ./orrery site")

@@ -19,8 +19,8 @@
 #include "view/scene/layout.h"
 
 // The page carries the layout from the Worker of one run to that of the next.
-namespace orrery::gui {
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(view::Vec2, x, y)
+namespace orrery::view {
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Vec2, x, y)
 }
 namespace orrery::scene {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BlockForm, nodes, unfolding, columns, card, card_min, gap, height_wanted, lane,

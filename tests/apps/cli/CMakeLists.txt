@@ -1,7 +1,7 @@
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.cpp)
 orrery_tests(cli
   SOURCES ${sources}
-  LINKS orrery_tools orrery_reference orrery_run_file nlohmann_json::nlohmann_json)
+  LINKS orrery_apps nlohmann_json::nlohmann_json)
 
 if(ORRERY_GUI)
   set(window ORRERY_WINDOW=$<TARGET_FILE:orrery_window>)

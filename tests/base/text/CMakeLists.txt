@@ -1,4 +1,4 @@
-orrery_tests(text SOURCES safe_text_test.cpp LINKS orrery_text)
+orrery_tests(text SOURCES safe_text_test.cpp LINKS orrery_base)
 
 # The runner of every folder must reject a case that checks nothing.
 add_test(NAME "text: a case without an assertion fails" COMMAND text_tests [empty])

@@ -5,4 +5,4 @@ add_executable(orrery_window_bench main.cpp click.cpp frames.cpp long_run.cpp op
                                    ../side_by_side.cpp)
 set_target_properties(orrery_window_bench PROPERTIES UNITY_BUILD OFF)  # they have names in common
 target_include_directories(orrery_window_bench PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(orrery_window_bench PRIVATE orrery_gui orrery_run_file orrery_locations benchmark::benchmark)
+target_link_libraries(orrery_window_bench PRIVATE orrery_gui orrery_locations benchmark::benchmark)

@@ -1,7 +1,7 @@
 orrery_tests(export
   SOURCES call_settings_test.cpp resilience4j_waits_test.cpp run_formats_test.cpp settings_complete_test.cpp
           page_data_test.cpp page_browser_test.cpp yaml_text_test.cpp changed_policies_test.cpp call_limits_test.cpp
-  LINKS orrery_export orrery_patterns orrery_services yaml-cpp)
+  LINKS orrery_bridges yaml-cpp)
 
 orrery_python_test("export: nginx runs the exported configuration" nginx_test.py)
 set_tests_properties("export: nginx runs the exported configuration" PROPERTIES TIMEOUT 600)

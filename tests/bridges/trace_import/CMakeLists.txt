@@ -1,12 +1,12 @@
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.cpp)
-orrery_tests(import SOURCES ${sources} LINKS orrery_import ZLIB::ZLIB)
+orrery_tests(import SOURCES ${sources} LINKS orrery_bridges ZLIB::ZLIB)
 orrery_python_test("import: command" command_test.py)
 orrery_python_test("import: dependencies" dependencies_test.py)
 orrery_python_test("import: predictions" prediction_test.py)
 orrery_python_test("import: random limits" random_limits_test.py)
 
 add_executable(print_recording print_recording.cpp)
-target_link_libraries(print_recording PRIVATE orrery_import_spans)
+target_link_libraries(print_recording PRIVATE orrery_bridges)
 orrery_compile(print_recording test)
 
 orrery_tests_need(print_recording)

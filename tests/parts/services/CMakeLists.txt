@@ -1,7 +1,7 @@
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.cpp policies/*_test.cpp)
 orrery_tests(services
   SOURCES ${sources}
-  LINKS orrery_services orrery_run nlohmann_json::nlohmann_json rapidcheck)
+  LINKS orrery_run nlohmann_json::nlohmann_json rapidcheck)
 
 # As in tests/base/core: without FMA and AVX2 the draws are the same.
 add_test(NAME "services: the same bits without fused multiply-add" COMMAND services_tests "*have the same bits*")

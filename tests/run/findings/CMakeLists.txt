@@ -1,7 +1,7 @@
-orrery_tests(findings SOURCES attribution_test.cpp span_evidence_test.cpp stages_test.cpp text_test.cpp LINKS orrery_findings)
+orrery_tests(findings SOURCES attribution_test.cpp span_evidence_test.cpp stages_test.cpp text_test.cpp LINKS orrery_run)
 
 add_executable(orrery_headlines headlines.cpp)
-target_link_libraries(orrery_headlines PRIVATE orrery_presentation)
+target_link_libraries(orrery_headlines PRIVATE orrery_view)
 orrery_compile(orrery_headlines test)
 
 orrery_python_test("findings: headlines" headlines_test.py

@@ -1,5 +1,5 @@
 orrery_tests(outcome SOURCES actions_test.cpp changed_example_test.cpp comparison_test.cpp figures_test.cpp goals_test.cpp
-  lights_test.cpp LINKS orrery_editing)
+  lights_test.cpp LINKS orrery_view)
 orrery_python_test("outcome: promises" promises_test.py)
 foreach(folder ${scenario_folders})
   orrery_test_part("outcome: the lights of ${folder} follow the outcome" outcome_tests lights ${folder}/)

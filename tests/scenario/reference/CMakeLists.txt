@@ -1,3 +1,3 @@
 orrery_tests(reference
   SOURCES catalog_test.cpp glossary_test.cpp manual.cpp manual_test.cpp search_test.cpp starters_test.cpp
-  LINKS orrery_reference orrery_run)
+  LINKS orrery_run)

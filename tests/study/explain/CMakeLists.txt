@@ -1,5 +1,5 @@
 orrery_tests(explain SOURCES declarations_test.cpp effect_test.cpp holding_test.cpp trials_test.cpp
-  LINKS orrery_explain)
+  LINKS orrery_study)
 orrery_python_test("explain: command" command_test.py)
 orrery_python_test("explain: mechanisms" mechanism_test.py)
 orrery_python_test("explain: applying a remedy" apply_test.py)

@@ -1,7 +1,7 @@
 # The whole measurement is a command: ./orrery sweep planted
 add_executable(orrery_planted bugs.cpp measurement.cpp main.cpp)
 target_include_directories(orrery_planted PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(orrery_planted PRIVATE orrery_fuzz orrery_locations CLI11::CLI11)
+target_link_libraries(orrery_planted PRIVATE orrery_study orrery_locations CLI11::CLI11)
 orrery_compile(orrery_planted cold)
 
 # A budget in runs makes these independent of the machine. Each search starts shortly before the seed at which it finds

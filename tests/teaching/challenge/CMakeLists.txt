@@ -1,8 +1,8 @@
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
-orrery_tests(challenge SOURCES ${sources} probe/designs.cpp LINKS orrery_challenge orrery_exercise orrery_screens)
+orrery_tests(challenge SOURCES ${sources} probe/designs.cpp LINKS orrery_screens)
 
 add_executable(orrery_challenge_probe probe/designs.cpp probe/probe.cpp)
-target_link_libraries(orrery_challenge_probe PRIVATE orrery_challenge)
+target_link_libraries(orrery_challenge_probe PRIVATE orrery_teaching)
 orrery_compile(orrery_challenge_probe cold)
 orrery_tests_need(orrery_challenge_probe)
 

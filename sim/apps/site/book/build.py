@@ -53,6 +53,6 @@ def build(root: Path, out: Path) -> None:
 
 if __name__ == "__main__":
     try:
-        build(HERE.parents[2], Path(sys.argv[1]).absolute())
+        build(HERE.parents[3], Path(sys.argv[1]).absolute())
     except (OSError, subprocess.CalledProcessError) as error:
         sys.exit(f"orrery: cannot build the manual: {error}")

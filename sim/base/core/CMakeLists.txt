@@ -1,3 +1,0 @@
-orrery_library(core hot
-  LINKS orrery_text fmt::fmt tl::expected
-  PRIVATE_LINKS PkgConfig::sleef)

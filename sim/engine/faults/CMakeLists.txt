@@ -1,2 +1,0 @@
-orrery_library(faults warm
-  LINKS orrery_core)

@@ -1,1 +1,0 @@
-orrery_library(findings warm LINKS orrery_scenario nlohmann_json::nlohmann_json)

@@ -1,1 +1,0 @@
-orrery_library(ledger warm LINKS orrery_services PRIVATE_LINKS orrery_engine orrery_registry)

@@ -1,1 +1,0 @@
-orrery_library(supervisor cold LINKS orrery_services orrery_scenario PRIVATE_LINKS orrery_engine)

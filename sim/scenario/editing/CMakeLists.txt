@@ -1,1 +1,0 @@
-orrery_library(editing scene LINKS orrery_presentation)

@@ -1,1 +1,0 @@
-orrery_library(builder cold LINKS orrery_moves)

@@ -1,1 +1,0 @@
-orrery_library(explain cold LINKS orrery_trials PRIVATE_LINKS orrery_editing)

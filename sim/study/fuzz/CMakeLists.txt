@@ -1,2 +1,0 @@
-orrery_library(fuzz cold EXCEPT catalog.cpp
-  LINKS orrery_run orrery_experiment)

@@ -1,1 +1,0 @@
-orrery_library(trials cold LINKS orrery_moves orrery_run PRIVATE_LINKS orrery_editing orrery_fuzz)

@@ -1,1 +1,0 @@
-orrery_library(weak_points cold LINKS orrery_explain PRIVATE_LINKS orrery_editing orrery_fuzz)

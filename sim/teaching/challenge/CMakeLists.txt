@@ -1,1 +1,0 @@
-orrery_library(challenge cold LINKS orrery_builder orrery_command_common)

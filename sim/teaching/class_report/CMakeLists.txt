@@ -1,1 +1,0 @@
-orrery_library(class_report cold LINKS orrery_exercise PRIVATE_LINKS orrery_experiment)

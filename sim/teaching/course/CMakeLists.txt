@@ -1,1 +1,0 @@
-orrery_library(course cold EXCEPT catalog.cpp LINKS orrery_exercise)

@@ -1,0 +1,3 @@
+foreach(folder cli extension)
+  add_subdirectory(${folder})
+endforeach()

@@ -1,0 +1,3 @@
+foreach(folder core input text)
+  add_subdirectory(${folder})
+endforeach()

@@ -1,0 +1,3 @@
+foreach(folder export python trace_import)
+  add_subdirectory(${folder})
+endforeach()

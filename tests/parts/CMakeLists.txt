@@ -1,0 +1,3 @@
+foreach(folder call_graph kit program services)
+  add_subdirectory(${folder})
+endforeach()
