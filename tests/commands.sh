@@ -66,18 +66,17 @@ unpack_package() {
   ) >/dev/null 2>&1 || say "could not download $1; its test is skipped"
 }
 
-# Prints the folder below tests that the argument names: core, tests/base/core, sim/base/core, or a pattern such as leader-election.
+# Prints the highest folder below tests whose path ends in the argument: core, sim/base/core or leader-election.
 test_folder() {
-  local name=${1#"$root/"} folder
+  local name=${1#"$root/"} folder known
   name=${name#./} name=${name#tests/} name=${name#sim/} name=${name%/} name=${name//-/_}
-  for folder in "$name" "patterns/$name"; do
-    if [[ -n $name && $name != *.* && $name != bench* && -f $root/tests/$folder/CMakeLists.txt ]]; then
+  known=$(cd "$root/tests" && dirname -- */CMakeLists.txt */*/CMakeLists.txt | grep -Ev '^(bench|support|[*])' | xargs)
+  for folder in $known; do
+    if [[ /$folder == */"$name" ]]; then
       echo "$folder"
       return
     fi
   done
-  local known
-  known=$(cd "$root/tests" 2>/dev/null && dirname -- */CMakeLists.txt patterns/*/CMakeLists.txt | grep -vx bench | xargs)
   refuse "test: '$1' is no folder of tests; the folders are: $known site"
 }
 
@@ -184,7 +183,7 @@ test_command() {
     if [[ $argument == --all ]]; then export ORRERY_ALL=1; else options+=("$argument"); fi
   done
   set -- "${options[@]}"
-  if [[ ${1:-} =~ ^(\./)?(tests/|sim/)?site/?$ ]]; then test_site "${@:2}"; fi
+  if [[ ${1:-} =~ ^(\./)?(tests/|sim/)?(apps/)?site/?$ ]]; then test_site "${@:2}"; fi
   if [[ ${1:--} != -* ]]; then
     folder=$(test_folder "$1")
     shift

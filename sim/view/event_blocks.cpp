@@ -21,7 +21,7 @@ const run_file::Event* EventBlocks::find(RecordId id) {
       uses_.pop_back();
     }
     uses_.push_front(which);
-    known = blocks_.emplace(which, builder::Block{{}, uses_.begin()}).first;
+    known = blocks_.emplace(which, Block{{}, uses_.begin()}).first;
   } else {
     uses_.splice(uses_.begin(), uses_, known->second.use);
   }

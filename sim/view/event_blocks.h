@@ -28,7 +28,7 @@ class EventBlocks {
   };
 
   const run_file::RunFile& file_;
-  std::unordered_map<std::uint64_t, builder::Block> blocks_;
+  std::unordered_map<std::uint64_t, Block> blocks_;
   std::list<std::uint64_t> uses_;  // the latest first
 };
 

@@ -20,7 +20,8 @@ import suite
 
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = Path(os.environ.get("ORRERY_PROGRAM", ROOT / "build/release/sim/cli/orrery")).absolute()
-PAGES = [*ROOT.glob("*.md"), *ROOT.glob("results/*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("tests/**/README.md")]
+PAGES = [*ROOT.glob("*.md"), *ROOT.glob("results/*.md"), *ROOT.glob("docs/**/*.md"),
+         *(page for folder in ("sim", "gui", "tests") for page in ROOT.glob(f"{folder}/**/README.md"))]
 CHOSEN_PAGES = [Path(argument).resolve() for argument in sys.argv[1:] if argument.endswith(".md")]
 PATTERNS = [folder for folder in (ROOT / "scenarios").iterdir()
             if folder.is_dir()

@@ -191,12 +191,13 @@ class Script(unittest.TestCase):
 
     @suite.slow
     def test_a_folder_of_tests_is_built_and_run_alone(self):
-        for folder in ("core", "patterns", "patterns/leader_election"):
+        for folder in ("base/core", "patterns", "patterns/leader_election"):
             (self.home / "tests" / folder).mkdir(parents=True)
             (self.home / "tests" / folder / "CMakeLists.txt").touch()
         self.mock("cmake", 'echo "$@" >> calls')
         self.mock("ctest", 'echo "$@"')
-        for name, folder in [("core", "core"), ("sim/base/core/", "core"), ("leader-election", "patterns/leader_election"),
+        for name, folder in [("core", "base/core"), ("sim/base/core/", "base/core"),
+                             ("leader-election", "patterns/leader_election"),
                              ("tests/patterns/leader_election", "patterns/leader_election")]:
             with self.subTest(name):
                 self.assertIn(f"/build/release/tests/{folder} ", self.orrery("test", name).stdout)
@@ -204,7 +205,7 @@ class Script(unittest.TestCase):
         self.assertNotIn("--target all", (self.home / "calls").read_text())
         done = self.orrery("test", "cor")
         self.assertEqual(done.returncode, 2)
-        self.assertIn("core patterns patterns/leader_election", done.stderr)
+        self.assertIn("patterns base/core patterns/leader_election", done.stderr)
 
     @suite.slow
     def test_only_a_plain_test_command_omits_the_long_tests(self):

@@ -11,7 +11,8 @@ SENTENCE_WORDS = 4
 
 
 def cpp_texts():
-    for folder in ("gui", "sim/screens", "sim/study/builder", "sim/scenario/editing", "sim/apps/web"):
+    for folder in ("gui", "sim/screens", "sim/study/builder", "sim/scenario/editing", "sim/view/actions",
+                   "sim/view/comparison", "sim/apps/web"):
         for path in sorted([*(ROOT / folder).rglob("*.cpp"), *(ROOT / folder).rglob("*.h")]):
             code = re.sub(r'"\s*\n\s*"', "", re.sub(r"^\s*//.*", "", path.read_text(), flags=re.M))
             yield from ((path.name, text) for text in re.findall(r'"((?:[^"\\\n]|\\.)*)"', code))

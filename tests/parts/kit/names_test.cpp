@@ -48,7 +48,7 @@ TEST_CASE("the name of an event, a field, a word, a timer or an order is declare
 TEST_CASE("every message is among those of a node kind, so that its look is known") {
   const std::regex declaration(R"re(static constexpr Name name\{"([A-Za-z]+)")re");
   std::size_t found = 0;
-  for (const std::string folder : {"/sim/parts", "/sim/parts/program", "/sim/patterns"}) {
+  for (const std::string folder : {"/sim/parts", "/sim/patterns"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(ORRERY_SOURCE_DIR + folder)) {
       if (entry.path().extension() != ".h") continue;
       const std::string text = lines_with("Name name{", entry.path());

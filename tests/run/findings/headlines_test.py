@@ -16,7 +16,7 @@ import suite
 from harness import ProgramTest
 
 HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / "hostile" / "sweep"))
+sys.path.insert(0, str(HERE.parents[1] / "hostile" / "sweep"))
 from configuration import Configuration  # noqa: E402
 from registry import Registry  # noqa: E402
 from runner import Runner, scenario_text  # noqa: E402

@@ -8,7 +8,7 @@ from harness import ProgramTest
 from mistakes import MISTAKES
 
 SOLUTION = Path(__file__).resolve().parent / "solution"
-PROJECT = SOLUTION.parents[2] / "scenarios/exercises/sharded-store"
+PROJECT = SOLUTION.parents[3] / "scenarios/exercises/sharded-store"
 EXERCISE = (PROJECT / "exercise.yaml").read_text()
 FILES = dict(re.findall(r"([\w-]+): (\w+\.py)", EXERCISE))
 STAGES = {id: (int(points), range(int(first), int(last or first) + 1)) for id, points, first, last in

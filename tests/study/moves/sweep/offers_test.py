@@ -13,7 +13,7 @@ from contextlib import closing
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[4]
-sys.path[:0] = [str(ROOT / "tests" / folder) for folder in ("hostile/sweep", "findings")]
+sys.path[:0] = [str(ROOT / "tests" / folder) for folder in ("hostile/sweep", "run/findings")]
 import suite  # noqa: E402
 from configuration import Configuration  # noqa: E402
 from random_systems import steady_system  # noqa: E402
