@@ -1,4 +1,4 @@
-# How Orrery's libraries and programs are compiled. docs/project/architecture.md gives the reasons.
+# How Orrery's libraries and programs are compiled. docs/project/development.md gives the reasons.
 
 # The two stages of profile-guided optimisation. They share a build directory, which keeps the profile.
 set(ORRERY_PGO "" CACHE STRING "Stage of profile-guided optimisation: generate or use")

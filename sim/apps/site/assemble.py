@@ -35,7 +35,7 @@ NOTICES = {
 }
 # What `./orrery site` reads besides the scenarios, with the two libraries where it would unpack them.
 SOURCES = """orrery CMakeLists.txt CMakePresets.json install.cmake profiles.cmake targets.cmake LICENSE sim
-    docs build/web-deps/simgrid build/web-deps/libcsv""".split()
+    .ci/package .ci/toolchain docs build/web-deps/simgrid build/web-deps/libcsv""".split()
 RELINKING = """Orrery's WebAssembly module contains SimGrid and libcsv, which are licensed under the GNU LGPL 2.1.
 You may modify them and relink the module. The site's file relink/source.tar.gz has their sources and Orrery's;
 distribute it with the site or with orrery.html. On Debian 12 or 13:
