@@ -57,7 +57,7 @@ class SpaceTime {
   bool isShown(NodeId node) const;
 
   // Valid until the next call.
-  const SpaceTimePicture& view::between(const view::TimeSpan& span);
+  const SpaceTimePicture& between(const view::TimeSpan& span);
   // The file has come further.
   void forget() { isKnown_ = false; }
 

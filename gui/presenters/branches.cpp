@@ -226,7 +226,7 @@ Branches::Series Branches::seriesOf(int branch) const {
   };
   const std::string variant = order(branch).variant.toStdString(), last = textOf(branch);
   const YamlNode root = editing::treeOf(last, variant).value_or(empty_map());
-  view::Series series{parentOf(branch).value_or(branch)};
+  Series series{parentOf(branch).value_or(branch)};
   std::optional<EditSort> sort;
   std::string before = last;
   for (auto at = parentOf(branch); at; at = isAside(branch) ? std::nullopt : parentOf(*at)) {

@@ -190,7 +190,7 @@ void TimelineLayer::finish(const Drag& drag) {
   }
   if (drag.item && isFault(*drag.item))
     return emit edited(withFaultMoved(desk_.system(), drag.item->part.name, drag.item->span, spanOf(drag)), {});
-  const ClaimBound bound = view::boundOf(drag);
+  const ClaimBound bound = boundOf(drag);
   if (bound.window && bound.window->length <= Duration()) return;
   emit edited(withExpectation(desk_.system(), *room_.claims().at(0), bound,
                               drag.item ? std::optional(drag.item->part.name) : std::nullopt),
@@ -292,7 +292,7 @@ void TimelineLayer::paintEvent(QPaintEvent* /*event*/) {
     paintLabel(painter, tr("at %1%2").arg(qt(exact_text(span.from.since_start())), length), bar.topRight(), look.ink());
     return;
   }
-  const ClaimBound bound = view::boundOf(*drag_);
+  const ClaimBound bound = boundOf(*drag_);
   const double offset = drag_->item ? drag_->item->offset : 0;
   const double y = bound.value ? plot().y_of(*bound.value + offset) : drag_->from.y();
   rule(left, right, y, look.ink());

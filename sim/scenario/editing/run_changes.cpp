@@ -97,7 +97,7 @@ struct FaultWords {
     YamlNode options = settings;
     for (const std::string_view key : {"at", "during", "every", "for"}) {
       if (const std::string value = text_at(options, key); !value.empty())
-        all += fmt::format(" {} {}", key == "during" ? "from" : key, readableValue(builder::roundedTime(value)));
+        all += fmt::format(" {} {}", key == "during" ? "from" : key, readableValue(roundedTime(value)));
       erase(options, key);
     }
     return options.entries.empty() ? all : fmt::format("{} ({})", all, readableValue(valueWords(options)));

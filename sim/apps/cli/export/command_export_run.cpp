@@ -8,6 +8,7 @@
 #include "apps/cli/export/variant_runs.h"
 #include "apps/cli/inspect/run_queries.h"
 #include "base/core/value_text.h"
+#include "bridges/export/run_formats.h"
 #include "bridges/export/run_svg.h"
 #include "parts/kit/program_binding.h"
 #include "scenario/diagnostics.h"
