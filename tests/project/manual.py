@@ -156,8 +156,8 @@ class Examples(unittest.TestCase):
         `# exits N` says otherwise. A backslash continues a command, and a line `...` stands for omitted output.
         The window takes a screenshot instead of staying open."""
         path = f"{PROGRAM.parent}:{Path(sys.executable).parent}:{os.environ['PATH']}"
-        environment = os.environ | {"PATH": path, "PYTHONPATH": str(ROOT / "sim/bridges/python/src"), "MPLBACKEND": "agg",
-                                    "PYTHONDONTWRITEBYTECODE": "1", "QT_QPA_PLATFORM": "offscreen"}
+        environment = os.environ | {"PATH": path, "PYTHONPATH": str(ROOT / "sim/bridges/python/src"),
+                                    "MPLBACKEND": "agg", "PYTHONDONTWRITEBYTECODE": "1", "QT_QPA_PLATFORM": "offscreen"}
         with tempfile.TemporaryDirectory() as folder:
             environment["XDG_CONFIG_HOME"] = folder
             Path(folder, "orrery").symlink_to(PROGRAM)

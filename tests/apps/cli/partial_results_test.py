@@ -97,8 +97,8 @@ class PartialResults(ProgramTest):
         for number in (signal.SIGINT, signal.SIGTERM):
             printed = self.interrupt("run", self.write("lost.yaml", LOST_CHANGE), "--quiet", number=number,
                                      is_ready=lambda ended, running: running >= 20)
-            self.assertRegex(printed,
-                         r"^Interrupted  the run reached [1-9].* of 72000 s; violated so far: view-matches-source")
+            self.assertRegex(
+                printed, r"^Interrupted  the run reached [1-9].* of 72000 s; violated so far: view-matches-source")
 
     def test_a_batch_leaves_no_earlier_report(self):
         batch = ("batch", "api.yaml", "--vary=system.api.workers=4,8", TARGET, "--require-target", "--junit=junit.xml")

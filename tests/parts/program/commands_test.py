@@ -93,7 +93,8 @@ class Commands(NodeTest):
     @suite.long
     def test_slurm_tasks_run_the_program_and_refuse_a_changed_one(self):
         (self.folder / "fake").mkdir()
-        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
+        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}",
+                                FAKE_SLURM=str(self.folder / "fake"))
         self.orrery(*BATCH, *NODE, "--launcher", "slurm")
         self.assertEqual(self.sql("r/results.sqlite", "SELECT outcome FROM runs"), [("unchecked",)] * 2)
         self.write("fake/before", "echo '# edited' >>mine.py")

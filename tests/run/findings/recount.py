@@ -1,4 +1,4 @@
-"""Recomputes the counts, times and reasons of a run's findings from its run file. It shares no rule with sim/run/findings.
+"""Recomputes the counts, times and reasons of a run's findings from its run file. It shares no rule with their code.
 
 A finding does not list its requests. So a reason is compared with all requests that had its harm in its episodes.
 

@@ -1,4 +1,4 @@
-"""A Deployment and its autoscaler can be pasted as kubectl prints them. tests/study/moves/manifest_test.cpp changes them."""
+"""A Deployment and its autoscaler can be pasted as kubectl prints them. tests/study/moves changes them."""
 import json
 import re
 from pathlib import Path

@@ -66,7 +66,8 @@ class Histograms(BatchTest):
         for seeds in ("2..2", "1..2"):
             self.batch(LATENCY, WORKERS, seeds=seeds, out="resumed")
         (self.folder / "fake").mkdir()
-        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
+        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}",
+                                FAKE_SLURM=str(self.folder / "fake"))
         for options in (("--out=parallel",), ("--out=slurm", "--launcher=slurm")):
             self.orrery("batch", "q.yaml", LATENCY, WORKERS, "--seeds=1..2", "--jobs=3", *options)
         for folder in ("merged", "resumed", "parallel", "slurm"):

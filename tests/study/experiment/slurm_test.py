@@ -13,7 +13,8 @@ class Slurm(BatchTest):
     def setUp(self):
         super().setUp()
         (self.folder / "fake").mkdir()
-        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
+        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}",
+                                FAKE_SLURM=str(self.folder / "fake"))
 
     def arguments(self, tasks=3, seeds="1..3", out="r"):
         return ["batch", "q.yaml", *WORKERS, "--seeds", seeds, "-q", "--out", out, "--launcher=slurm",

@@ -170,7 +170,8 @@ class Tuning(BatchTest):
 
     def slurm_command(self) -> list[str]:
         (self.folder / "fake").mkdir()
-        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
+        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}",
+                                FAKE_SLURM=str(self.folder / "fake"))
         return self.command(*SPACE, "--launcher=slurm", "--jobs=2", budget=30)
 
     @suite.long

@@ -99,7 +99,8 @@ class Mechanisms(ProgramTest):
     def test_a_failure_precedes_the_harm_and_a_recovery_ends_it(self):
         for name, true, false in [("parcel-kafka", "lasted until kafka-2 came back at 25 s", "partitions at 25 s"),
                                   ("wallet-ledger", "waited for the slow journal", "conflicts")]:
-            found = self.json("run", Path(__file__).parents[2] / f"run/findings/systems/{name}.yaml")["runs"][0]["findings"]
+            file = Path(__file__).parents[2] / f"run/findings/systems/{name}.yaml"
+            found = self.json("run", file)["runs"][0]["findings"]
             self.assertIn(true, str(found[0]["mechanism"]))
             self.assertNotIn(false, str(found[0]["mechanism"]))
 

@@ -31,7 +31,8 @@ class Parts(SearchTest):
     @suite.long
     def test_a_lost_task_is_submitted_again(self):
         self.write("fake/lose", "2")
-        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
+        self.environment.update(PATH=f"{TESTS}/study/slurm/fake:{os.environ['PATH']}",
+                                FAKE_SLURM=str(self.folder / "fake"))
         arguments = ("fuzz", *SEARCH, "--runs", 8, "--jobs", 3, "--out", "it's 50%", "--json")
         on_slurm = self.orrery(*arguments, "--launcher", "slurm", codes=(1,))
         self.assertEqual(on_slurm.stderr.count("3 tasks submitted to Slurm"), 2)
