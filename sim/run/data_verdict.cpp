@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "parts/kit/nothing_lost.h"
+#include "parts/kit/no_lost_writes.h"
 #include "patterns/risks.h"
 #include "run/harm_acceptance.h"
 #include "run/invariants.h"

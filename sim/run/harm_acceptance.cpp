@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "parts/kit/no_lost_writes.h"
 #include "parts/kit/node_kind.h"
-#include "parts/kit/nothing_lost.h"
 #include "parts/kit/store_operations.h"
 #include "patterns/risks.h"
 #include "run/data_verdict.h"

@@ -7,7 +7,7 @@
 #include "parts/database/exclusion.h"
 #include "parts/events/feed_source.h"
 #include "parts/kit/linearizability.h"
-#include "parts/kit/nothing_lost.h"
+#include "parts/kit/no_lost_writes.h"
 #include "parts/protocol/health_probe.h"
 #include "parts/protocol/store_events.h"
 

@@ -1,4 +1,4 @@
-#include "parts/kit/nothing_lost.h"
+#include "parts/kit/no_lost_writes.h"
 
 #include <fmt/format.h>
 

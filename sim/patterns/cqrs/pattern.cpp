@@ -12,7 +12,7 @@
 #include "patterns/cqrs/relay.h"
 #include "patterns/cqrs/unfinished_work.h"
 #include "patterns/cqrs/view_checkers.h"
-#include "patterns/cqrs/view_is_fold.h"
+#include "patterns/cqrs/view_matches_source.h"
 #include "parts/pubsub/handout_messages.h"
 #include "parts/pubsub/kafka/broker_messages.h"
 #include "parts/pubsub/mqtt/mqtt_messages.h"

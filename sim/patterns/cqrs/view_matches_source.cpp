@@ -1,4 +1,4 @@
-#include "patterns/cqrs/view_is_fold.h"
+#include "patterns/cqrs/view_matches_source.h"
 
 #include <algorithm>
 

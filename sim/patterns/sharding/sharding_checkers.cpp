@@ -9,7 +9,7 @@
 #include "parts/data/machines.h"
 #include "parts/kit/client_records.h"
 #include "parts/kit/linearizability.h"
-#include "parts/kit/nothing_lost.h"
+#include "parts/kit/no_lost_writes.h"
 #include "parts/kit/store_operations.h"
 #include "parts/protocol/service_events.h"
 #include "parts/raft/raft_checkers.h"

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "parts/kit/linearizability.h"
-#include "parts/kit/nothing_lost.h"
+#include "parts/kit/no_lost_writes.h"
 #include "patterns/registry.h"
 
 namespace orrery {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "parts/kit/nothing_lost.h"
+#include "parts/kit/no_lost_writes.h"
 #include "patterns/registry.h"
 #include "scenario/checks/group_checks.h"
 

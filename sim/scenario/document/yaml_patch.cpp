@@ -1,4 +1,4 @@
-#include "scenario/editing/yaml_patch.h"
+#include "scenario/document/yaml_patch.h"
 
 #include <algorithm>
 

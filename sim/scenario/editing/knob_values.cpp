@@ -8,7 +8,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/editing/setting_field.h"
-#include "scenario/editing/yaml_patch.h"
+#include "scenario/document/yaml_patch.h"
 #include "scenario/language/manifest_edit.h"
 #include "scenario/language/manifest_fragment.h"
 #include "scenario/language/setting_argument.h"

@@ -26,7 +26,7 @@ class Respelling {
   bool change_key(const YamlNode& map, YamlEntry& entry, WordChanges changes);
 
   // The text from which the tree was parsed, edited until it has the tree `wanted`. Comments and layout remain.
-  EditedText applied_to(const std::string& source, const YamlNode& wanted) const;
+  EditedText applied_to(const std::string& source, YamlNode wanted) const;
 
  private:
   struct Change {

@@ -1,7 +1,7 @@
 #include "scenario/reference/invariants.h"
 
 #include "parts/calls/policies.h"
-#include "parts/kit/nothing_lost.h"
+#include "parts/kit/no_lost_writes.h"
 #include "parts/kit/program_report.h"
 #include "patterns/registry.h"
 #include "scenario/checks/group_checks.h"

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "scenario/document/yaml_patch.h"
 #include "scenario/editing/knob_values.h"
-#include "scenario/editing/yaml_patch.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/offers.h"
 #include "teaching/challenge/rebuild.h"

@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "scenario/document/yaml_nodes.h"
-#include "scenario/editing/yaml_patch.h"
+#include "scenario/document/yaml_patch.h"
 #include "teaching/challenge/normal_form.h"
 #include "teaching/challenge/steps.h"
 #include "teaching/challenge/trees.h"

@@ -8,8 +8,8 @@
 
 #include "base/core/value_text.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_patch.h"
 #include "scenario/document/yaml_writer.h"
-#include "scenario/editing/yaml_patch.h"
 #include "scenario/language/settings.h"
 
 namespace orrery::challenge {

@@ -9,7 +9,7 @@
 #include "base/text/ascii.h"
 #include "scenario/document/value_marks.h"
 #include "scenario/document/yaml_extent.h"
-#include "scenario/editing/yaml_patch.h"
+#include "scenario/document/yaml_patch.h"
 
 namespace orrery::exercise {
 

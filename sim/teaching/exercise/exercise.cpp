@@ -10,7 +10,7 @@
 #include "scenario/document/check_form.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
-#include "scenario/editing/yaml_patch.h"
+#include "scenario/document/yaml_patch.h"
 #include "scenario/library.h"
 #include "scenario/migration/migration.h"
 #include "scenario/stored_text.h"

@@ -10,7 +10,7 @@
 
 #include "parts/calls/call_events.h"
 #include "parts/kit/client_records.h"
-#include "parts/kit/nothing_lost.h"
+#include "parts/kit/no_lost_writes.h"
 #include "parts/kit/store_operations.h"
 #include "parts/protocol/service_events.h"
 #include "parts/server/server.h"

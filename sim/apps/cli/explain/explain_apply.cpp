@@ -6,7 +6,7 @@
 
 #include "apps/cli/dispatch/named_output.h"
 #include "scenario/document/yaml_nodes.h"
-#include "scenario/editing/yaml_patch.h"
+#include "scenario/document/yaml_patch.h"
 #include "scenario/input_names.h"
 #include "teaching/exercise/command_output.h"
 
