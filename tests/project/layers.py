@@ -25,7 +25,7 @@ LAYERS = {
 # The other code reaches a pattern only through the tables directly in sim/patterns.
 MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/parts/raft/", "sim/parts/pubsub/", "sim/parts/sharding/",
                      "sim/view/patterns/", "sim/study/moves/catalogue/", "sim/bridges/export/",
-                     "sim/apps/cli/replay/", "gui/patterns/")
+                     "sim/scenario/migration/", "sim/apps/cli/replay/", "gui/patterns/")
 # These mean the same in every kind that declares them, so any code may ask whether a group has them.
 SHARED_SETTINGS = {"arrivals", "calling", "data", "deduplicate", "disk.fsync", "disk.sync", "effects", "error_rate",
                    "hold_worker", "deployment", "initial_balance", "keys", "like", "metadata_age", "mix",

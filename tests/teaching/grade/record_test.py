@@ -197,7 +197,7 @@ class Releases(RecordTest):
         old, files = self.csv("grades/grades.csv"), set(self.folder.glob("grades/**/*"))
         released = self.unpack_scenarios()
         self.write("class/c/solution.py", (released / "exercises/cqrs/skeleton.py").read_text())
-        self.write("class/c/mine.py", (released.parent / "tests/teaching/exercises/solutions/cqrs.py").read_text())
+        self.write("class/c/mine.py", (released.parent / "tests/exercises/solutions/cqrs.py").read_text())
         self.orrery("grade", released / "exercises/cqrs", "class/c", "--no-sandbox", "--out=grades")
         *kept, new = self.csv("grades/grades.csv")
         self.assertEqual((new["points"], new["exercise_digest"]), ("100", old[0]["exercise_digest"]))
