@@ -1,6 +1,7 @@
 #include "scenario/idle_removal.h"
 
 #include "base/text/quoted.h"
+#include "patterns/registry.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 
@@ -35,9 +36,14 @@ TrimmedText without_idle_settings(ScenarioText source) {
     for (const Place place : places) {
       YamlPath path;
       if (!find_entry_at(root, place, path)) continue;
+      // A fault goes as a whole, which changes the positions of the later ones.
+      const bool is_fault =
+          path.size() >= 3 && path[path.size() - 3] == "faults" && find_fault_verb(path.back()) != nullptr;
+      if (is_fault) path.pop_back();
       if (const EditedText edited = without_yaml_key(source.text, path); edited && *edited != source.text) {
         source.text = *edited;
         removed.push_back(path_from_keys(path));
+        if (is_fault) break;
       }
     }
   }

@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 
 #include "scenario/checks/knob_check.h"
+#include "scenario/idle_removal.h"
 #include "scenario/load.h"
 
 namespace orrery {
@@ -121,12 +122,19 @@ TEST_CASE("strikes that pile up have a warning") {
         std::vector<std::string>{"fault 'fault-1' repeats every 5s, but each occurrence takes 9s: they overlap"});
 }
 
-TEST_CASE("a fault that can affect none of its targets has a warning with the reason") {
-  const auto warnings = [](const std::string& fault) {
-    return texts_of(load(kHead + kServers + "  shop: { kind: service }\n  store: { kind: service, data: key-value }\n" +
-                         "faults: [{ at: 1s, " + fault + " }]\n")
-                        .warnings);
+TEST_CASE("a fault that can affect none of its targets is refused, or has a warning if it is optional") {
+  const std::string system =
+      kHead + kServers + "  shop: { kind: service }\n  store: { kind: service, data: key-value }\n";
+  const auto warnings = [&](const std::string& fault) {
+    const Texts found = texts_of(load(system + "faults: [{ at: 1s, optional: true, " + fault + " }]\n").warnings);
+    CHECK(try_load(system + "faults: [{ at: 1s, " + fault + " }]\n").has_value() == found.empty());
+    return found;
   };
+  const std::string stall = "  - { at: 1s, stall: shop }\n", crash = "  - { at: 2s, crash: shop }\n";
+  CHECK(try_load(system + "faults:\n" + stall +
+                 "variants: [{ id: a }, { id: b, set: { system.shop.data: key-value } }]\n"));
+  CHECK(without_idle_settings({system + "faults:\n" + stall + stall + crash, "", "", ""}).text ==
+        system + "faults:\n" + crash);
   CHECK(warnings("stall: shop") ==
         Texts{"'stall' has no effect: 'shop' (service) has no data, and so does not use its disk"});
   for (const char* fault : {"skew: server, by: 1s", "skew: store, by: 1s", "slow: shop, what: cpu, factor: 2",

@@ -112,7 +112,7 @@ std::optional<Fault> FaultReader::read() {
   fault_.is_enabled = fields_->value<bool>("enabled").value_or(true);
   fault_.optional = fields_->value<bool>("optional").value_or(false);
   if (has_unknown_keys_ || load_.reporter.error_count() != errors_before) return std::nullopt;
-  warn_if_unaffected();
+  check_effect();
   return std::move(fault_);
 }
 
@@ -394,8 +394,8 @@ void FaultReader::check_life_cycle() {
                     in_quotes(target->text())));
 }
 
-// This is no error, because a variant, a design or a search can change the targets. The run is then undecided.
-void FaultReader::warn_if_unaffected() {
+// A fault that can affect none of its targets is judged like a setting without an effect.
+void FaultReader::check_effect() {
   std::vector<const ReadGroup*> groups;
   if (const auto* link = std::get_if<LinkSelector>(&fault_.target)) {
     groups = groups_hit(link->from);
@@ -405,11 +405,15 @@ void FaultReader::warn_if_unaffected() {
     groups = groups_hit(std::get<Selector>(fault_.target));
   }
   const auto is_affected = [&](const ReadGroup* group) { return why_unaffected(fault_, group->group).empty(); };
-  if (groups.empty() || std::any_of(groups.begin(), groups.end(), is_affected)) return;
-  const Group& group = groups.front()->group;
-  load_.reporter.warning(verbs_.front()->value.place,
-                         fmt::format("'{}' has no effect: '{}' ({}) {}", fault_.verb->name.text(), group.name,
-                                     group.kind->name, why_unaffected(fault_, group)));
+  ConditionalSetting effect{verbs_.front()->value.place};
+  if (!groups.empty() && std::ranges::none_of(groups, is_affected)) {
+    const Group& group = groups.front()->group;
+    effect.problem = fmt::format("'{}' has no effect: '{}' ({}) {}", fault_.verb->name.text(), group.name,
+                                 group.kind->name, why_unaffected(fault_, group));
+    for (const ReadGroup* one : groups) effect.needs.push_back("system." + one->group.name);
+    effect.is_tolerated = fault_.optional || !fault_.is_enabled;
+  }
+  load_.conditional.push_back(std::move(effect));
 }
 
 void FaultReader::check_link(const LinkSelector& link, Place place) {

@@ -51,7 +51,7 @@ class FaultReader {
   void read_set();
   void read_set_for(const YamlNode& set, const Group& target);
   void check_life_cycle();
-  void warn_if_unaffected();
+  void check_effect();
   // What can be told before the run of FaultVerb::objection.
   void check_link(const LinkSelector& link, Place place);
   void check_bridge(const Selector& selector, Place place);
