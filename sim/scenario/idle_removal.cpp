@@ -36,14 +36,14 @@ TrimmedText without_idle_settings(ScenarioText source) {
     for (const Place place : places) {
       YamlPath path;
       if (!find_entry_at(root, place, path)) continue;
-      // A fault goes as a whole, which changes the positions of the later ones.
-      const bool is_fault =
-          path.size() >= 3 && path[path.size() - 3] == "faults" && find_fault_verb(path.back()) != nullptr;
-      if (is_fault) path.pop_back();
+      if (path.size() >= 3 && path[path.size() - 3] == "faults" && find_fault_verb(path.back()) != nullptr) {
+        path.back() = "optional";
+        source.text = with_yaml_value(source.text, path, "true").value_or(source.text);
+        continue;
+      }
       if (const EditedText edited = without_yaml_key(source.text, path); edited && *edited != source.text) {
         source.text = *edited;
         removed.push_back(path_from_keys(path));
-        if (is_fault) break;
       }
     }
   }

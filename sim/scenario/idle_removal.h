@@ -1,5 +1,5 @@
 // An edit can leave another setting without an effect, which the loader refuses. So whatever edits a scenario for the
-// user removes such settings. That changes no run.
+// user removes such settings, and makes such faults optional. That changes no run.
 #pragma once
 
 #include <string>

@@ -133,8 +133,8 @@ TEST_CASE("a fault that can affect none of its targets is refused, or has a warn
   const std::string stall = "  - { at: 1s, stall: shop }\n", crash = "  - { at: 2s, crash: shop }\n";
   CHECK(try_load(system + "faults:\n" + stall +
                  "variants: [{ id: a }, { id: b, set: { system.shop.data: key-value } }]\n"));
-  CHECK(without_idle_settings({system + "faults:\n" + stall + stall + crash, "", "", ""}).text ==
-        system + "faults:\n" + crash);
+  CHECK(without_idle_settings({system + "faults:\n" + stall + crash, "", "", ""}).text ==
+        system + "faults:\n  - { at: 1s, stall: shop, optional: true }\n" + crash);
   CHECK(warnings("stall: shop") ==
         Texts{"'stall' has no effect: 'shop' (service) has no data, and so does not use its disk"});
   for (const char* fault : {"skew: server, by: 1s", "skew: store, by: 1s", "slow: shop, what: cpu, factor: 2",

@@ -51,6 +51,8 @@ std::string why_not_slowed(const ParameterValues& options, const Group& group) {
 
 }  // namespace
 
+bool uses_disk(const Group& group) { return why_disk_unaffected(group).empty(); }
+
 std::string why_unaffected(const Fault& fault, const Group& group) {
   const Name verb = fault.verb->name;
   if (verb == Name("slow")) return why_not_slowed(fault.options, group);

@@ -6,6 +6,7 @@
 
 #include "base/core/value_text.h"
 #include "patterns/registry.h"
+#include "scenario/faults/fault_reach.h"
 #include "scenario/idle_removal.h"
 #include "study/builder/new_fault.h"
 #include "study/moves/catalogue.h"
@@ -116,7 +117,8 @@ PatternChoices placementsOfFault(const SystemBuilder& system, const Block& block
   const SystemGraph& graph = system_of(scenario->groups.front().values);
   for (const Group& group : scenario->groups) {
     for (const auto& [selector, words] : faultTargetsIn(*graph.find(group.name)))
-      offer(view::breaksOfKind(group.kind, words, selector), group.name, {}, selector == group.name ? "" : selector);
+      offer(view::breaksOfKind(group.kind, uses_disk(group), words, selector), group.name, {},
+            selector == group.name ? "" : selector);
     for (const GroupLink& link : linksOf(system.root(), group.name))
       offer(view::breaksOfLink(group.name, link.target()), group.name, link.target(), {});
   }

@@ -11,6 +11,7 @@
 #include "patterns/registry.h"
 #include "run/run_file/closing.h"
 #include "scenario/editing/supervised_groups.h"
+#include "scenario/faults/fault_reach.h"
 
 namespace orrery::view {
 
@@ -22,11 +23,9 @@ std::string joined(const std::vector<std::string>& names) { return fmt::format("
 
 bool answersCalls(const NodeKind* kind) { return kind != nullptr && kind->server; }
 
-bool hasDisk(const NodeKind* kind) { return kind != nullptr && kind->parameters->find("disk.sync") != nullptr; }
-
 // What of a node of this kind slows it down.
-std::string_view slowed(const NodeKind* kind) {
-  return answersCalls(kind) && !can_lead(*kind) ? "service" : hasDisk(kind) ? "disk" : "network";
+std::string_view slowed(const NodeKind* kind, bool hasDisk) {
+  return answersCalls(kind) && !can_lead(*kind) ? "service" : hasDisk ? "disk" : "network";
 }
 
 // A click on the only node in charge of its group means whichever node has that role, so that the fault tells the same
@@ -49,7 +48,11 @@ std::string clickedTarget(const run_file::RunFile& file, const run_file::Frame& 
 
 std::vector<Break> breaksOfTarget(const run_file::RunFile& file, NodeId node, const std::string& target) {
   const RunInfo::NodeInfo& info = file.info().nodes[index(node)];
-  return breaksOfKind(find_node_kind(info.kind), info.name, target);
+  const std::optional<Scenario> scenario = run_file::scenario_of(file);
+  const bool usesDisk = scenario && std::ranges::any_of(scenario->groups, [&](const Group& group) {
+                          return group.name == info.group && uses_disk(group);
+                        });
+  return breaksOfKind(find_node_kind(info.kind), usesDisk, info.name, target);
 }
 
 void addRollouts(std::vector<Break>& all, const run_file::RunFile& file, const run_file::Frame& frame, NodeId node) {
@@ -70,16 +73,18 @@ void addRollouts(std::vector<Break>& all, const run_file::RunFile& file, const r
 
 }  // namespace
 
-std::vector<Break> breaksOfKind(const NodeKind* kind, const std::string& name, const std::string& target) {
+std::vector<Break> breaksOfKind(const NodeKind* kind, bool usesDisk, const std::string& name,
+                                const std::string& target) {
+  const bool hasDisk = usesDisk && kind != nullptr && kind->parameters->find("disk.sync") != nullptr;
   std::vector<Break> all{{"&Crash", fmt::format("crash {}", name), {"crash: " + target}},
                          {"&Pause", fmt::format("pause {}", name), {"pause: " + target}},
                          {"&Slow",
                           fmt::format("slow {}", name),
-                          {fmt::format("slow: {}, what: {}, factor: {}", target, slowed(kind), kSlowFactor)}},
+                          {fmt::format("slow: {}, what: {}, factor: {}", target, slowed(kind, hasDisk), kSlowFactor)}},
                          {"&Isolate", fmt::format("isolate {}", name), {"isolate: " + target}},
                          {"&Kill", fmt::format("kill {}", name), {"kill: " + target}},
                          {"Stop &gracefully", fmt::format("stop {}", name), {"stop: " + target}}};
-  if (hasDisk(kind))
+  if (hasDisk)
     all.push_back({"Stall its &disk", fmt::format("stall the disk of {}", name), {"stall: " + target}});
   if (answersCalls(kind))
     all.push_back({"Return &errors", fmt::format("outage of {}", name), {"outage: " + target}});

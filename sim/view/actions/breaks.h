@@ -45,7 +45,8 @@ std::vector<Break> breaksOf(const run_file::RunFile& file, NodeId node);
 // The same at one moment: a node that is down can only be started, and a leader is named by its role.
 std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame& frame, NodeId node);
 // The same without a run. `target` is a selector, and `name` says it in words.
-std::vector<Break> breaksOfKind(const NodeKind* kind, const std::string& name, const std::string& target);
+std::vector<Break> breaksOfKind(const NodeKind* kind, bool usesDisk, const std::string& name,
+                                const std::string& target);
 // Of the link between two nodes.
 std::vector<Break> breaksOfLink(const std::string& from, const std::string& to);
 // Of a line drawn across the stage.

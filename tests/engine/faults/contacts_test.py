@@ -62,12 +62,13 @@ INSTANT_CASES = [
     ("start: api", "", True),
     ("transfer: leader of raft", "", True), ("transfer: any follower of raft", "", False),
 ]
+TOLERANT = "x-generated: true\n"  # a fault without an effect runs too
 
 
 class Contacts(ProgramTest):
     def run_with(self, *faults, system=MIXED):
         listed = ", ".join(fault for fault in faults if fault)
-        return self.json("run", self.write("scenario.yaml", f"{system}faults: [{listed}]\n"))["runs"][0]
+        return self.json("run", self.write("scenario.yaml", f"{system}faults: [{listed}]\n{TOLERANT}"))["runs"][0]
 
     def met(self, fault, earlier="", system=MIXED):
         run = self.run_with(earlier, f"{{ id: it, at: 1s, {fault} }}", system=system)

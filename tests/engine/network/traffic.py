@@ -106,10 +106,10 @@ def ends(message, transport):
 
 
 def fault_on(source, destination, fault, start, length=None):
-    """Fills in {sender}, {receiver} and {link} in the values of a fault."""
+    """Fills in {sender}, {receiver} and {link} in the values of a fault. It also runs where it has no effect."""
     names = {"sender": source, "receiver": destination, "link": f"{source} -> {destination}"}
     times = {"at": duration(start), **({"for": duration(length)} if length else {})}
-    return {**times, **{key: value.format(**names) for key, value in fault.items()}}
+    return {**times, "optional": True, **{key: value.format(**names) for key, value in fault.items()}}
 
 
 def deliveries(messages, network, transport="stream", faults=(), until=3000, seed=1):

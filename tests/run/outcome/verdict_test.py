@@ -218,7 +218,7 @@ class Verdicts(ProgramTest):
         self.assertIn("nothing was checked", self.orrery("run", self.scenario(CALM), "--seeds", "1..2").stdout)
 
     def test_an_untested_fault_leaves_the_run_undecided(self):
-        for faults in ("faults: [{ at: 30s, crash: api MORE}]", "faults: [{ during: 2s..8s, stall: api MORE}]",
+        for faults in ("faults: [{ at: 30s, crash: api MORE}]",
                        "nemesis: { of: api, kinds: [crash], during: 1s..9s MORE}"):
             with self.subTest(faults):
                 def scenario(more):
@@ -226,6 +226,11 @@ class Verdicts(ProgramTest):
                 self.assert_everywhere(scenario(""), "undecided")
                 self.assertEqual(self.code(scenario(", enabled: false")), 0)
                 self.assertRegex(self.orrery("run", scenario(", optional: true")).stdout, "not tested|no fault")
+
+    def test_a_fault_without_an_effect_is_refused_unless_it_is_optional(self):
+        for more, code in (("", 2), (", enabled: false", 0), (", optional: true", 0)):
+            faults = f"faults: [{{ during: 2s..8s, stall: api {more}}}]"
+            self.assertEqual(self.code(self.scenario(CALM, "success_rate >= 99%", more=faults)), code)
 
 
 if __name__ == "__main__":

@@ -71,7 +71,7 @@ std::string by_pattern(Category category, const std::string& head, std::string (
 }
 
 std::string scenario_link(const Entry& scenario, std::string_view label) {
-  return fmt::format("[{}](../../../scenarios/{}.yaml)", label, scenario.name);
+  return fmt::format("[{}](../../scenarios/{}.yaml)", label, scenario.name);
 }
 
 std::string glossary_row(const Entry& entry) {

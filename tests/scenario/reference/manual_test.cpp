@@ -23,8 +23,8 @@ TEST_CASE("the table of scenarios on each pattern's page is current") {
 TEST_CASE("a table of scenarios is replaced by one in teaching order") {
   const std::string page = orrery::reference::with_scenario_table(
       "cqrs",
-      "# CQRS\n\n## Scenarios\n| [x](../../../scenarios/cqrs/rebuild.yaml) | Outdated title |\n"
-      "| [x](../../scenarios/cqrs/deleted.yaml) | |\n| [x](../../../scenarios/cqrs/checkpoint.yaml) | |\n");
+      "# CQRS\n\n## Scenarios\n| [x](../../scenarios/cqrs/rebuild.yaml) | Outdated title |\n"
+      "| [x](../../scenarios/cqrs/deleted.yaml) | |\n| [x](../../scenarios/cqrs/checkpoint.yaml) | |\n");
   CHECK(page.starts_with("# CQRS\n\n## Scenarios\n"));
   CHECK(page.find("[checkpoint]") < page.find("[rebuild]"));
   CHECK(page.find("[burst]") < page.find("[checkpoint]"));

@@ -15,9 +15,9 @@ namespace {
 // A new metric either declares Caption::better, or joins the group that says why it cannot.
 constexpr std::string_view kWithoutDirection[] = {
     // An amount of work or traffic. More can mean more service or more waste.
-    "arrival_rate bytes_delivered call_attempts calls changes_relayed changes_applied copies data_acknowledged "
+    "arrival_rate bytes_delivered call_attempts calls changes_relayed changes_applied data_acknowledged "
     "downstream_requests effects events_handled events_stored filtered_messages handled messages_delivered "
-    "offered_load operations requests snapshots timers_fired upstream_requests",
+    "offered_load operations requests shadow_requests snapshots timers_fired upstream_requests",
     // A protection or a repair at work. That is good during a fault, and bad without one.
     "append_conflicts appends_repeated base_backups calls_refused commands_recognised compensations copied_bytes "
     "data_refused ejections fallbacks fenced_writes hints_stored ranges_moved read_repairs reopening_rate "

@@ -22,7 +22,7 @@ TEST_CASE("each move has signs, a short drawback, a lesson and a row in the refe
     CHECK(!move.signs.empty());
     CHECK(words(move.drawback).size() <= 10);
     CHECK(std::filesystem::exists(fmt::format("{}/scenarios/{}.yaml", ORRERY_SOURCE_DIR, move.lesson)));
-    CHECK(reference.find(fmt::format("| [{}](../../../scenarios/{}.yaml) | `{}` |", move.name, move.lesson, move.id)) !=
+    CHECK(reference.find(fmt::format("| [{}](../../scenarios/{}.yaml) | `{}` |", move.name, move.lesson, move.id)) !=
           std::string::npos);
   }
   const auto is_row = [](std::string_view line) { return line.starts_with("| ["); };

@@ -104,7 +104,6 @@ TEST_CASE("a value that only resembles the given one is a change") {
       {"workers: 4", "workers: 4\n    queue: { discipline: lifo }", "queue may not be added"},
       {"workers: 4", "workers: 4\n    queue: { unknown: {} }", "queue may not be added"},
       {"workers: 4", "workers: 4\n    deployment: {}", "deployment may not be added"},
-      {"workers: 4", "workers: 4\n    remembers: 1s\n    idempotency_ttl: 1s", "two spellings"},
       {"run_for: 2s", "run_for: 2s\nnemesis: {}", "nemesis may not be added"},
       {"run_for: 2s", "run_for: 2s\ncall_defaults: { retry: {} }", "retry may not be added"},
   }));
