@@ -231,7 +231,7 @@ class RunFile::Impl {
 
   void migrate_head() {
     if (auto root = parse_map(head_.source); root && migration::is_format_1(*root)) {
-      head_.source = migration::migrated_text(head_.source).value_or(head_.source);
+      head_.source = migration::editable_text(head_.source);
       head_.overrides = migration::migrated_overrides(*root, head_.overrides, head_.variant);
       if (head_.version != program_version()) older_scenario_ = std::move(root);
     }

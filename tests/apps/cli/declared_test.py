@@ -92,6 +92,7 @@ PRINTING = {
     "validate": "shop.yaml", "schema": "", "export": "shop.yaml --to otlp", "log": "run.orrery --all",
     "why": "run.orrery 9", "state": "run.orrery", "replay": "--help", "diff": "run.orrery run.orrery", "exercise": "",
     "grade": "./frozen mine.py --no-sandbox --stage forward --no-shrink", "completion": "bash", "help": "",
+    "upgrade": "shop.yaml",
 }
 GREEN = '<?xml version="1.0"?>\n<testsuites><testsuite name="earlier"><testcase name="all"/></testsuite></testsuites>\n'
 IN_ACCESS = 1
