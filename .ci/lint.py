@@ -55,8 +55,13 @@ def new_files(baseline: str) -> list[Path]:
 
 
 def changed_files(files: list[Path], release: str) -> list[Path]:
-    """Those of the files that differ from the release. A change can break the types of any source in its language."""
-    changed = {Path(name) for name in git("diff", "--name-only", "--no-renames", release)}
+    """Those of the files that differ from the release in more than their place and the paths of their includes.
+
+    A change can break the types of any source in its language.
+    """
+    rows = "".join(git("diff", "--numstat", "-z", "--find-renames", "-l0", '-I^#include "', release))
+    counts = re.findall(r"(\S+\t\S+)\t(?:\0[^\0]*\0)?([^\0]*)\0", rows)
+    changed = {Path(name) for lines, name in counts if lines != "0\t0"}
     changed |= {Path(name) for name in git("ls-files", "--others", "--exclude-standard")}
     # A deleted file has no first line to read.
     languages = {language_of(path) if path in files else LANGUAGES.get(path.suffix) for path in changed

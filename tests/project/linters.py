@@ -86,6 +86,18 @@ class Linters(unittest.TestCase):
         Path("a.js").unlink()
         self.assertIn(Path("b.js"), lint.changed_files([Path("b.js")], "HEAD"))
 
+    def test_a_move_and_its_includes_are_no_change(self):
+        lint.git("init")
+        bodies = {name: "".join(f"int {name}{line};\n" for line in range(20)) for name in "ab"}
+        for name, body in bodies.items():
+            Path(f"{name}.cpp").write_text(f'#include "x.h"\n{body}')
+        commit()
+        for name, more in (("a", ""), ("b", "int added;\n")):
+            Path(f"{name}.cpp").unlink()
+            Path(f"moved_{name}.cpp").write_text(f'#include "y/x.h"\n{bodies[name]}{more}')
+        commit()
+        self.assertEqual(lint.changed_files([Path("moved_a.cpp"), Path("moved_b.cpp")], "HEAD~"), [Path("moved_b.cpp")])
+
     def test_changes_count_from_the_last_release(self):
         changelog = (lint.ROOT / "CHANGELOG.md").read_text()
         self.assertEqual(lint.LAST_RELEASE, re.findall(r"^\|[^|]+\| ([0-9a-f]{7,}) \|", changelog, re.M)[-1])
