@@ -193,7 +193,7 @@ TEST_CASE("a step is appended to a lesson without changing the rest of its text"
            "say: Look";
   };
   const std::string flow = "{ run: { scenario: a/b, seed: 7 }, stop: end, view: stage, say: Look }";
-  CHECK(appended("") == "lesson: 1\ntitle: T\nsteps:\n" + block("  ") + "\n");
+  CHECK(appended("") == "lesson: 2\ntitle: T\nsteps:\n" + block("  ") + "\n");
   CHECK(appended("lesson: 1") == "lesson: 1\n\nsteps:\n" + block("  "));
   CHECK(appended("lesson: 1\nsteps:\n- say: A # why\n\n# Last\ntitle: B\n") ==
         "lesson: 1\nsteps:\n- say: A # why\n" + block("") + "\n\n# Last\ntitle: B\n");

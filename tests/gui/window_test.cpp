@@ -338,7 +338,7 @@ TEST_CASE("a variant ends with its own figures and leads to the next, and the la
   };
   one.window.runScenario({"sharding/add-a-shard", 1, {}, {}});
   REQUIRE(test::comes(one.opened));
-  CHECK_THAT(watchToEnd(), Catch::Contains("Moved share of directory: 91%; mean latency"));
+  CHECK_THAT(watchToEnd(), Catch::Contains("Moved fraction of directory: 91%; mean latency"));
   one.opened.clear();
   one.press(Qt::Key_N, Qt::ShiftModifier);
   REQUIRE(test::comes(one.opened));

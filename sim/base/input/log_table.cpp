@@ -41,7 +41,7 @@ Read<ConvertedLog> open_log_text(const std::string& name, std::string bytes, con
   bytes = decode_text(std::move(bytes));
   auto converted = convert_log(name, bytes);
   if (!converted) return tl::unexpected(converted.error());
-  if (*converted) return **std::move(converted);
+  if (auto& log = *converted) return *std::move(log);
   const auto is_heading = [&](const ColumnHeading& heading) {
     return is_known(heading) || heading.text == "metric_name" || heading.text == "Request Count";
   };

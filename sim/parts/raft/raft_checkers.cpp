@@ -10,6 +10,7 @@
 #include "parts/raft/checks/log_matching.h"
 #include "parts/raft/checks/one_vote_per_term.h"
 #include "parts/raft/checks/state_machine_safety.h"
+#include "parts/server/server.h"
 
 namespace orrery {
 

@@ -123,7 +123,7 @@ class Contacts(ProgramTest):
         self.assertGreater(self.met("slow: web, what: cpu, factor: 2, for: 1s", system=system), 0)
 
     def activity(self, faults, seed):
-        file = self.write("random.yaml", f"{MIXED}faults: [{', '.join(faults)}]\n")
+        file = self.write("random.yaml", f"{MIXED}faults: [{', '.join(faults)}]\n{TOLERANT}")
         trace = self.folder / "random.orrery"
         trace.unlink(missing_ok=True)
         run = self.json("run", file, "--seed", str(seed), "--trace", trace)["runs"][0]

@@ -39,7 +39,7 @@ class LessonFile(ProgramTest):
 
     @suite.long
     def test_the_answer_of_the_manuals_example_follows_the_seed(self):
-        example = re.search(r"```yaml\n(lesson: 1\n.*?)```", MANUAL.read_text(), re.S)[1]
+        example = re.search(r"```yaml\n(lesson: 2\n.*?)```", MANUAL.read_text(), re.S)[1]
         winners = set()
         for seed in range(1, 6):
             step = self.prepare(example, "--seed", seed)["steps"][2]

@@ -128,9 +128,10 @@ class NameMigration {
     for (std::size_t i = 0; i < experiment.paths.size(); ++i) migrate_varied(*batch, i);
     for (const Override& stored : read_overrides(database_, batch->levels.front())) {
       const auto [path, value] = migration::migrated_override(scenario_at(batch->levels.front()), stored);
-      command = value == stored.second ? replaced_all(command, stored.first + "=", path + "=")
-                                       : replaced_all(command, fmt::format("--set {}={}", stored.first, stored.second),
-                                                      fmt::format("--set {}={}", path, value));
+      command = value == stored.second
+                    ? replaced_all(command, fmt::format("{}=", stored.first), fmt::format("{}=", path))
+                    : replaced_all(command, fmt::format("--set {}={}", stored.first, stored.second),
+                                   fmt::format("--set {}={}", path, value));
     }
     for (Measure& measure : experiment.measures) {
       if (std::string(kHistogramPrefix) + measure.histogram_label == measure.text)
