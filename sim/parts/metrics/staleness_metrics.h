@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "parts/kit/measure.h"
+#include "parts/kit/system_graph.h"
 #include "parts/metrics/open_requests.h"
 #include "parts/metrics/read_ages.h"
 

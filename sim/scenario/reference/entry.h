@@ -43,16 +43,16 @@ std::string_view category_name(Category category);
 struct Entry {
   Category category = Category::term;
   std::string name = {};
-  std::string summary = {};                   // definition, help line or title
-  std::vector<std::string> patterns = {};     // that declare it, or that a scenario shows
-  std::vector<std::string> owners = {};       // kinds, faults or sections that have it; the kinds in a scenario
-  std::vector<std::string> synonyms = {};     // glossary synonyms and Kubernetes' names
-  std::vector<std::string> see = {};          // names of related entries; the terms that a scenario declares
-  std::string details = {};                   // a scenario's story; what counts as exercising an invariant
+  std::string summary = {};                      // definition, help line or title
+  std::vector<std::string> patterns = {};        // that declare it, or that a scenario shows
+  std::vector<std::string> owners = {};          // kinds, faults or sections that have it; the kinds in a scenario
+  std::vector<std::string> synonyms = {};        // glossary synonyms and Kubernetes' names
+  std::vector<std::string> see = {};             // names of related entries; the terms that a scenario declares
+  std::string details = {};                      // a scenario's story; what counts as exercising an invariant
   std::vector<std::string> manifest_names = {};  // Kubernetes' names for the setting
-  std::vector<std::string> related = {};      // words that lead to a glossary entry without being its synonyms
-  std::string question = {};                  // that a scenario answers
-  std::size_t order = 0;                      // a scenario's position in the teaching order
+  std::vector<std::string> related = {};         // words that lead to a glossary entry without being its synonyms
+  std::string question = {};                     // that a scenario answers
+  std::size_t order = 0;                         // a scenario's position in the teaching order
 
   bool is_glossary() const { return category <= Category::not_modelled; }
   bool is_member() const { return category >= Category::setting; }
