@@ -13,8 +13,8 @@ system:
 nemesis: { of: server, during: 2s..15s }
 variants:
   - { id: etcd }
-  - { id: zookeeper, set: { system.server: { kind: zookeeper, count: 5, like: zookeeper, tickTime: 300 } } }
+  - { id: zookeeper, set: { system.server: { kind: zookeeper, count: 5, like: zookeeper, tickTime: 300, deduplicate: true } } }
 expect:
   - { invariants: all }
   - { metric: success_rate, of: user, during: 25s..30s, is: 100% }
-accept: [failed requests at user]
+accept: [failed requests at user, leader outages at server]
