@@ -67,6 +67,7 @@ TEST_CASE("a random change of a manifest runs like the override, and keeps the o
     std::mt19937_64 random(seed);
     const auto draw = [&](const std::vector<std::string>& from) { return from[random() % from.size()]; };
     ScenarioText file = manifest_file(draw({"manifest", "manifest-printed", "manifest-remedy", "manifest-list"}));
+    file.text += "x-generated: true\n";  // a random setting may have no effect
     for (int changes = 0; changes < 8;) {
       const std::string group = file.text.find("beside") != std::string::npos ? draw({"web", "proxy"}) : "web";
       const std::string path = draw(paths), value = draw(kValuesToDraw),
