@@ -125,14 +125,13 @@ TEST_CASE("the example of every fault runs as it is printed (swept)", "[slow]") 
     REQUIRE(example != std::string::npos);
     const bool needs_program = has(page, ": my-program");
     const ScenarioFile file("orrery: 1\ntitle: Mine\nrun_for: 6s\nnetwork: { preset: lan }\nsystem:\n" + groups +
-                            (needs_program ? "  my-program: { kind: program }\n" : "") +
-                            "x-generated: true\nfaults:\n" +
+                            (needs_program ? "  my-program: { kind: program }\n" : "") + "faults:\n" +
                             page.substr(example + 9, page.find("\n\n", example + 9) - example - 9) + "\n");
     std::vector<std::string> arguments{"run", file.path(), "--quiet"};
     if (needs_program) arguments.emplace_back("--node=my-program=" + ORRERY_SOURCE_DIR "/tests/run/composition/relay.py");
     const Outcome outcome = orrery_command(arguments);
     INFO(verb << ": " << outcome.err);
-    // An example may do harm, or have no effect on this system, which `x-generated` allows.
+    // An example may do harm, or meet nothing in this system.
     CHECK(has(outcome.out, "Verdict"));
   }
 }

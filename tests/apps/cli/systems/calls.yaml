@@ -6,3 +6,5 @@
   service: { kind: service }
   payments: { kind: service, calls: { database: { timeout: 1s, breaker: { slow_rate: 50% } } } }
   database: { kind: service }
+  scheduler: { kind: scheduled-job, calls: { service: { timeout: 1s } } }
+  udp-client: { kind: client, transport: datagram, calls: { service: { timeout: 1s } } }
