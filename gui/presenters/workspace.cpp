@@ -16,6 +16,7 @@ std::unique_ptr<Branches> Workspace::makeRuns() {
 }
 
 Branches& Workspace::beginNext() {
+  if (runs_ != nullptr) cancelStarting();
   coming_ = makeRuns();
   return *coming_;
 }

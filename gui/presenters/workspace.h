@@ -24,7 +24,7 @@ class Workspace final : public QObject {
   // Whether a run has been ordered that cannot be shown yet.
   bool isStarting() const;
 
-  // Returns the new and empty coming(). An earlier one is dropped.
+  // Returns the new and empty coming(). No run that was ordered earlier will be shown.
   Branches& beginNext();
   // Returns runs(), which is made if there is none. It is for stored runs, which can be shown at once.
   Branches& keepRuns();

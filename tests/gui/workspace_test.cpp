@@ -63,6 +63,13 @@ TEST_CASE_METHOD(OpenWorkspace, "a change supersedes the one that is still start
   CHECK_FALSE(workspace.isStarting());
 }
 
+TEST_CASE_METHOD(OpenWorkspace, "the next scenario supersedes a change that is still starting") {
+  const int changed = change(2);
+  REQUIRE(workspace.wants(runs(), changed));
+  workspace.beginNext();
+  CHECK_FALSE(workspace.wants(runs(), changed));
+}
+
 TEST_CASE_METHOD(OpenWorkspace, "a run that is made only to be compared is made once, and is not shown") {
   const int aside = runs().runAside(0, electionAtSeed(2), "Another seed");
   CHECK(runs().runAside(0, electionAtSeed(2), "Another seed") == aside);

@@ -394,8 +394,6 @@ void MainWindow::runScenario(const RunOrder& order) {
   // What was edited was left for another scenario.
   if (sketch_ != nullptr) showGallery();
   ProgramChoices::instance().openAnother();
-  // A run of the old scenario that is still starting must not open in place of this one.
-  workspace_.supersede();
   workspace_.beginNext().run(completed(order));
 }
 
