@@ -7,4 +7,4 @@
   payments: { kind: service, calls: { database: { timeout: 1s, breaker: { slow_rate: 50% } } } }
   database: { kind: service }
   scheduler: { kind: scheduled-job, calls: { service: { timeout: 1s } } }
-  udp-client: { kind: client, transport: datagram, calls: { service: { timeout: 1s } } }
+  bully: { kind: bully, count: 3 }
