@@ -32,13 +32,13 @@ system:
     calls:
       page: { timeout: 500ms }
   orders: { kind: service, data: key-value, workers: 8, service_time: 2ms }
-  page: { kind: read-model, subscribes_to: orders, projection: { time: 4ms, batch: 20 } }
+  page: { kind: read-model, subscribes_to: orders, projection: { service_time: 4ms, batch: 20 } }
 
 faults:
   - { id: burst, during: 5s..9s, overload: customer, factor: 3 }
 
 knobs:
-  - { path: system.page.projection.time, label: Projection time per change, values: [1ms, 2ms, 4ms, 6ms] }
+  - { path: system.page.projection.service_time, label: Projection time per change, values: [1ms, 2ms, 4ms, 6ms] }
 
 expect:
   - { invariants: all }

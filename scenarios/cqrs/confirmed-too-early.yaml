@@ -19,7 +19,7 @@ network: { preset: lan }
 system:
   customer: { kind: client, arrivals: poisson rate=100/s, keys: uniform items=200, mix: { put: 100% }, calls: { orders: { timeout: 1s } } }
   orders: { kind: service, data: key-value, workers: 8, service_time: 1ms }
-  capture: { kind: relay, subscribes_to: orders, publishes_to: news, reads: capture, save_every: 5s, confirm_every: 1s }
+  capture: { kind: relay, subscribes_to: orders, publishes_to: news, reads: capture, commit_every: 5s, confirm_every: 1s }
   news: { kind: broker }
   page: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }
 

@@ -35,10 +35,10 @@ system:
       write-model: { timeout: 500ms }
       read-model: { timeout: 500ms }
   write-model: { kind: service, data: key-value, service_time: 2ms }
-  read-model: { kind: read-model, subscribes_to: write-model, workers: 2, service_time: 1ms, projection: { time: 1500ms } }
+  read-model: { kind: read-model, subscribes_to: write-model, workers: 2, service_time: 1ms, projection: { service_time: 1500ms } }
 
 knobs:
-  - { path: system.read-model.projection.time, label: Projection delay, values: [10ms, 1500ms, 2500ms] }
+  - { path: system.read-model.projection.service_time, label: Projection delay, values: [10ms, 1500ms, 2500ms] }
 
 expect:
   - { invariants: all }

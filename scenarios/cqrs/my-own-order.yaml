@@ -35,7 +35,7 @@ system:
       orders: { timeout: 200ms }
       page: { timeout: 200ms, balance: random }
   orders: { kind: service, data: key-value, workers: 8, service_time: 2ms }
-  page: { kind: read-model, count: 3, subscribes_to: orders, workers: 8, service_time: 500us, projection: { time: exponential mean=2ms, batch: 10 } }
+  page: { kind: read-model, count: 3, subscribes_to: orders, workers: 8, service_time: 500us, projection: { service_time: exponential mean=2ms, batch: 10 } }
 
 variants:
   - id: first-that-comes
@@ -49,7 +49,7 @@ variants:
   - { id: primary, title: Fall back to the primary, set: { system.front.on_stale: primary } }
 
 knobs:
-  - { path: system.page.projection.time, label: Projection time per change, values: [100us, exponential mean=1ms, exponential mean=2ms] }
+  - { path: system.page.projection.service_time, label: Projection time per change, values: [100us, exponential mean=1ms, exponential mean=2ms] }
   - { path: system.page.count, label: Read model replicas, values: [1, 3, 6] }
 
 expect:

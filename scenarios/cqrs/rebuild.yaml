@@ -31,13 +31,13 @@ system:
     calls:
       page: { timeout: 300ms, balance: own }
   stock: { kind: service, data: key-value, workers: 8, service_time: 1ms }
-  page: { kind: read-model, count: 3, subscribes_to: stock, workers: 4, service_time: 500us, projection: { time: 1ms } }
+  page: { kind: read-model, count: 3, subscribes_to: stock, workers: 4, service_time: 500us, projection: { service_time: 1ms } }
 
 faults:
   - { id: new-page, at: 6s, rebuild: page }
 
 knobs:
-  - { path: system.page.projection.time, label: Projection time per change, values: [100us, 1ms, 3ms] }
+  - { path: system.page.projection.service_time, label: Projection time per change, values: [100us, 1ms, 3ms] }
 
 expect:
   - { invariants: all }

@@ -27,7 +27,7 @@ system:
       orders: { timeout: 200ms, carries: writes }
       catalog: { timeout: 200ms, carries: reads }
   orders: { kind: database }
-  catalog: { kind: read-model, subscribes_to: orders, workers: 8, projection: { time: 20ms } }
+  catalog: { kind: read-model, subscribes_to: orders, workers: 8, projection: { service_time: 20ms } }
 
 faults:
   - { id: outage, at: 4s, crash: orders, for: 3s }

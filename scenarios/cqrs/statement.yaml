@@ -28,7 +28,7 @@ system:
   counter: { kind: query-router, count: 2, primary: bank, calls: { bank: { timeout: 1s }, page: { timeout: 500ms, balance: random } } }
   bank: { kind: command-handler, count: 2, store: journal, data: accounts, snapshot_every: 50 }
   journal: { kind: event-store }
-  page: { kind: read-model, count: 3, subscribes_to: journal, workers: 4, service_time: 500us, projection: { time: exponential mean=5ms, batch: 10 } }
+  page: { kind: read-model, count: 3, subscribes_to: journal, workers: 4, service_time: 500us, projection: { service_time: exponential mean=5ms, batch: 10 } }
 
 variants:
   - { id: whatever, title: No session token, set: { system.counter.on_stale: any } }

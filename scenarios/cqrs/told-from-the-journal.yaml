@@ -19,7 +19,7 @@ system:
   customer: { kind: client, operation: deposit, value: 10, keys: uniform items=50, arrivals: poisson rate=100/s, calls: { bank: { timeout: 1s } } }
   bank: { kind: command-handler, count: 2, store: journal, data: accounts }
   journal: { kind: event-store }
-  messenger: { kind: relay, subscribes_to: journal, publishes_to: news, reads: capture, save_every: 2s }
+  messenger: { kind: relay, subscribes_to: journal, publishes_to: news, reads: capture, commit_every: 2s }
   news: { kind: broker }
   page: { kind: read-model, subscribes_to: news }
 

@@ -19,7 +19,7 @@ network: { preset: lan }
 system:
   customer: { kind: client, arrivals: poisson rate=200/s, keys: uniform items=20, mix: { put: 100% }, calls: { orders: { timeout: 1s } } }
   orders: { kind: service, data: key-value, workers: 8, service_time: 1ms }
-  messenger: { kind: relay, count: 2, subscribes_to: orders, publishes_to: news, batch: 15, time: 1ms }
+  messenger: { kind: relay, count: 2, subscribes_to: orders, publishes_to: news, batch: 15, service_time: 1ms }
   news: { kind: broker }
   page: { kind: read-model, subscribes_to: news }
 

@@ -22,7 +22,7 @@ system:
     calls:
       store: { timeout: 1h }
   store: { kind: service, data: key-value, workers: 1000, service_time: 0ms, disk: { sync: 0ms } }
-  page: { kind: read-model, subscribes_to: store, projection: { time: exponential mean=10ms, batch: 1 }, disk: { sync: 0ms } }
+  page: { kind: read-model, subscribes_to: store, projection: { service_time: exponential mean=10ms, batch: 1 }, disk: { sync: 0ms } }
 
 knobs:
   - { path: system.user.arrivals, label: Write rate, values: [poisson rate=50/s, poisson rate=80/s, poisson rate=95/s] }

@@ -28,7 +28,7 @@ runs:
     set:
       system.alice.mix: { put: 30%, get: 70% }
       system.alice.arrivals: closed think=600ms
-      system.replica.projection.time: 1s
+      system.replica.projection.service_time: 1s
       run_for: 20s
   overlap:
     scenario: systems/register.yaml

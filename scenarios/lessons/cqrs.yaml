@@ -131,7 +131,7 @@ steps:
     highlight: { labels: projection }
     say: >-
       A background process, the projection, applies each change to the read model. Here that takes about
-      {setting system.read-model.projection.time}: the projection lag.
+      {setting system.read-model.projection.service_time}: the projection lag.
     notes: A healthy lag is usually milliseconds. Under load or after a failure it can be minutes.
 
   - title: A fresh read
@@ -145,12 +145,12 @@ steps:
   - title: The price changes again
     stop: write-2
     say: >-
-      The seller has just written v{write-2.version}, and the lag is still {setting system.read-model.projection.time}. Consider
+      The seller has just written v{write-2.version}, and the lag is still {setting system.read-model.projection.service_time}. Consider
       the query that arrives {time from write-2 to asked} from now.
     ask:
       question: What does that query return?
       context: >-
-        A read model holds v{write-1.version} of a price, and applies each change {setting system.read-model.projection.time} after
+        A read model holds v{write-1.version} of a price, and applies each change {setting system.read-model.projection.service_time} after
         it is written. The write model confirms v{write-2.version}. A query reaches the read model
         {time from write-2 to asked} later.
       choices:
@@ -160,7 +160,7 @@ steps:
       answer: "v{answered.version}"
       reveal: answered
       explanation: >-
-        The read model gets v{write-2.version} after {setting system.read-model.projection.time}, and the query arrives after
+        The read model gets v{write-2.version} after {setting system.read-model.projection.service_time}, and the query arrives after
         {time from write-2 to asked}. So it returns v{answered.version}.
     notes: Compare the times of the command and the query. Another seed moves the query.
 
@@ -238,12 +238,12 @@ steps:
     stop: crash.end
     say: >-
       The read model restarts with v{kept.c} on its disk. The write model is at v{count newest}, and each change takes
-      {setting system.read-model.projection.time} to apply.
+      {setting system.read-model.projection.service_time} to apply.
     ask:
       question: A query arrives {time from crash.end to first-back} later. Which version does it get?
       context: >-
         A read model restarts with v{kept.c} on its disk, while the write model is at v{count newest}. It serves queries
-        at once, and needs {setting system.read-model.projection.time} for each missed change.
+        at once, and needs {setting system.read-model.projection.service_time} for each missed change.
       choices:
         - { text: Nothing, feedback: The read model's copy is on its disk and survives the crash. }
         - "v{kept.c}"

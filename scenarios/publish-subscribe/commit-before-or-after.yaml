@@ -32,7 +32,7 @@ system:
     subscribes_to: broker
     start_from: earliest
     service_time: exponential mean=8ms
-    poll_max: 50
+    batch: 50
     session: 2s                        # Kafka's default: 45 s
     heartbeat: 300ms
     max_poll_interval: 5s
@@ -47,7 +47,7 @@ variants:
   - { id: automatic, title: Auto-commit, set: { system.mailer.commit_every: 5s } }
 
 knobs:
-  - { path: system.mailer.poll_max, label: Maximum batch size, values: [1, 10, 50, 500] }
+  - { path: system.mailer.batch, label: Maximum batch size, values: [1, 10, 50, 500] }
   - { path: system.mailer.session, label: Session timeout, range: 1s..10s }
 
 expect:

@@ -30,7 +30,7 @@ system:
     start_from: earliest
     publishes_to: invoices
     service_time: exponential mean=15ms
-    poll_max: 50
+    batch: 50
     session: 2s                        # Kafka's default: 45 s
     heartbeat: 300ms
     transaction_timeout: 3s            # Kafka's default: 60 s
@@ -47,7 +47,7 @@ variants:
   - { id: careless, title: Transactions with read-uncommitted, set: { system.biller.commit: with-results, system.post.isolation: read-uncommitted } }
 
 knobs:
-  - { path: system.biller.poll_max, label: Maximum batch size, values: [1, 10, 50, 500] }
+  - { path: system.biller.batch, label: Maximum batch size, values: [1, 10, 50, 500] }
   - { path: system.biller.transaction_timeout, label: Transaction timeout, values: [1s, 3s, 10s] }
 
 expect:

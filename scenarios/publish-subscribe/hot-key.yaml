@@ -27,7 +27,7 @@ system:
     subscribes_to: broker
     start_from: earliest
     service_time: 15ms
-    poll_max: 20
+    batch: 20
 
 variants:
   - { id: by-customer, title: Keyed by customer, set: { system.shop.keys: hot-spot items=1000 hot=0.1% load=50% } }

@@ -28,7 +28,7 @@ system:
     subscribes_to: films
     service_time: { mixture: [{ weight: 90%, of: 200ms }, { weight: 10%, of: 20s }] }
     workers: 12
-    max_outstanding: 14
+    max_in_flight: 14
     ack_deadline: 1s                   # Cloud Pub/Sub's minimum: 10 s
 
 faults:

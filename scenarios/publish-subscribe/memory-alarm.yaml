@@ -27,7 +27,7 @@ system:
     count: 3
     subscribes_to: jobs
     service_time: 10ms
-    max_outstanding: 50
+    max_in_flight: 50
     ack_deadline: 10min                # RabbitMQ's default: 30 min
 
 faults:

@@ -29,7 +29,7 @@ system:
     subscribes_to: broker
     start_from: earliest
     service_time: 18ms
-    poll_max: 20
+    batch: 20
     metadata_age: 1s
     heartbeat: 300ms
     session: 3s

@@ -28,7 +28,7 @@ system:
     count: 3
     subscribes_to: orders
     service_time: 20ms
-    max_outstanding: 10
+    max_in_flight: 10
     poison_rate: 2%
   unpackable: { kind: topic }
   clerk: { kind: subscriber, subscribes_to: unpackable, service_time: 250ms }

@@ -25,7 +25,7 @@ system:
     kind: subscriber
     subscribes_to: pictures
     service_time: 20ms
-    max_outstanding: 10
+    max_in_flight: 10
     ack_deadline: 1s                   # Cloud Pub/Sub's minimum: 10 s
 
 variants:

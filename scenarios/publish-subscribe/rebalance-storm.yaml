@@ -29,7 +29,7 @@ system:
     subscribes_to: broker
     start_from: earliest
     service_time: exponential mean=15ms
-    poll_max: 50
+    batch: 50
     session: 3s
     heartbeat: 300ms
     max_poll_interval: 10s
@@ -49,7 +49,7 @@ variants:
 
 knobs:
   - { path: system.worker.session, label: Session timeout, range: 1s..10s }
-  - { path: system.worker.poll_max, label: Maximum batch size, values: [1, 50, 500] }
+  - { path: system.worker.batch, label: Maximum batch size, values: [1, 50, 500] }
 
 expect:
   - { invariants: all }

@@ -31,11 +31,11 @@ faults:
   - { id: slow-worker, at: 0s, slow: worker-1, what: service, factor: 10 }
 
 variants:
-  - { id: without, title: High flow control limit, set: { system.worker.max_outstanding: 1000 } }
-  - { id: with, title: Low flow control limit, set: { system.worker.max_outstanding: 2 } }
+  - { id: without, title: High flow control limit, set: { system.worker.max_in_flight: 1000 } }
+  - { id: with, title: Low flow control limit, set: { system.worker.max_in_flight: 2 } }
 
 knobs:
-  - { path: system.worker.max_outstanding, label: Maximum outstanding messages, values: [1, 2, 10, 100, 1000] }
+  - { path: system.worker.max_in_flight, label: Maximum outstanding messages, values: [1, 2, 10, 100, 1000] }
 
 expect:
   - { invariants: all }

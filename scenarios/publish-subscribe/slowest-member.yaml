@@ -42,7 +42,7 @@ variants:
 
 knobs:
   - { path: system.analyst.max_poll_interval, label: Maximum poll interval, values: [2s, 15s, 5min] }
-  - { path: system.analyst.poll_max, label: Maximum batch size, values: [1, 10, 500] }
+  - { path: system.analyst.batch, label: Maximum batch size, values: [1, 10, 500] }
   - { path: system.analyst.assignor, label: Assignor, values: [range, cooperative-sticky] }
 
 expect:

@@ -27,7 +27,7 @@ system:
     count: 3
     subscribes_to: films
     service_time: exponential mean=600ms
-    max_outstanding: 1
+    max_in_flight: 1
     ack_deadline: 1s                   # Cloud Pub/Sub's minimum: 10 s
 
 variants:

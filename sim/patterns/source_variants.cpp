@@ -27,8 +27,8 @@ constexpr std::pair<std::string_view, std::string_view> kOwnBrokers[] = {{"consu
                                                                          {"subscriber", "topic"}};
 
 constexpr std::string_view kSettingsOfAnySource =
-    "subscribes_to start_from begins_at service_time publishes_to poison_rate on_poison max_attempts retry_backoff "
-    "on_failure restart_after sequenced_dead_letters dead_letters_to election deployment handles";
+    "subscribes_to start_from begins_at service_time publishes_to poison_key poison_rate on_poison max_attempts "
+    "retry_backoff on_failure restart_after sequenced_dead_letters dead_letters_to election deployment handles";
 
 bool applies_to_any_source(std::string_view path) {
   return std::ranges::count(words(kSettingsOfAnySource), path.substr(0, path.find('.'))) > 0;

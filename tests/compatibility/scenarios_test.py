@@ -65,11 +65,11 @@ class Scenarios(ProgramTest):
         self.orrery("upgrade", "s.yaml")
         text = (self.folder / "s.yaml").read_text()
         self.assertNotRegex(text, "retry_timing|batch_until|random_phase|holes|gaps|extension:|knobs")
-        for kept in ("extension_max: 4s", "system.mail.extension_max: none", "{ time: 1ms } }  # stays"):
+        for kept in ("extension_max: 4s", "system.mail.extension_max: none", "service_time: 1ms } }  # stays"):
             self.assertIn(kept, text)
         self.assertEqual(self.fingerprints("s.yaml"), runs)
         for old, new, error in (("kind: etcd", "kind: etcd, random_phase: true", "random_phase"),
-                                ("time: 1ms", "gaps: skip", "have no gaps"),
+                                ("service_time: 1ms", "gaps: skip", "have no gaps"),
                                 ("variants:", "expect: [{ metric: lag, stat: max, of: view, at_most: 1 }]\nvariants:",
                                  "'view' has none")):
             self.write("new.yaml", text.replace(old, new))

@@ -30,10 +30,11 @@ TOLERANCE = 1.03
 ACCEPTED_RISES = {
     # Nodes report their spans, and the findings check each kind's promises.
     "experiments/m-m-1 --quiet": 1.02,
-    "composed/shop --variant sale --until 15s": 1.06,
     "circuit-breaker/cascade --variant with-breaker --until 5s": 1.06,
     "circuit-breaker/cascade --variant without-breaker --until 15s": 1.04,
     "leader-election/leader-crash --json --set run_for=20s": 1.03,
+    # In addition, its read model and its relay run on the loop of all consumers.
+    "composed/shop --variant sale --until 15s": 1.08,
     # A run file holds the call log.
     "circuit-breaker/cascade --variant with-breaker --until 5s --quiet --trace=r.orrery": 1.2,
     "circuit-breaker/cascade --variant with-breaker --until 5s --quiet --trace=r.orrery --packed": 1.1,

@@ -28,8 +28,9 @@ MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/parts/raft/", "sim/parts/pubsub/", "s
                      "sim/scenario/migration/", "sim/apps/cli/replay/", "gui/patterns/")
 # These mean the same in every kind that declares them, so any code may ask whether a group has them.
 SHARED_SETTINGS = {"arrivals", "calling", "data", "deduplicate", "disk.fsync", "disk.sync", "effects", "error_rate",
-                   "hold_worker", "deployment", "initial_balance", "keys", "like", "metadata_age", "mix",
-                   "peer_reset_after", "queue.discipline", "rate", "reset_after", "service_time", "shares", "workers"}
+                   "hold_worker", "delivery_timeout", "deployment", "initial_balance", "keys", "like", "metadata_age",
+                   "mix", "peer_reset_after", "queue.discipline", "rate", "reset_after", "schema", "service_time",
+                   "shares", "workers"}
 LIBRARY_HOMES = {r"(simgrid|xbt)/": "sim/engine/", r"Q[A-Zt]": "gui/"}
 
 

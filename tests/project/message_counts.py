@@ -55,7 +55,7 @@ SCENARIOS = {
                        [CRASH, "{ at: 3s, pause: news, for: 500ms }"], "lost_messages"),
     "from a relay": ([CLIENT + ", data: key-value }", BROKER + " }", CONSUMER + " }",
                       "relay: { kind: relay, subscribes_to: shop, publishes_to: news, reads: capture, "
-                      "save_every: 5s }"],
+                      "commit_every: 5s }"],
                      [LATE, "{ at: 3s, crash: relay, for: 500ms }"], "reprocessed"),
     "acknowledges late": ([CLIENT + PUBLISHES, TOPIC, SUBSCRIBER + ", ack_after: 200ms }"], [LATE, CRASH],
                           "reprocessed"),

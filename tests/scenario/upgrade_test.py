@@ -25,6 +25,30 @@ variants:
   - { id: hasty, set: { system.user.calls.db: { timeout: 9ms<|, balance: leader session=true, breaker: none> } } }
 """
 
+OBSERVED = """orrery: 1
+title: Expectations about merged kinds
+run_for: 3s
+system:
+  db: { kind: raft, count: 3, short_logs: 0, deduplicate: true }
+  user: { kind: kv-client, calls: { db: { timeout: 200ms, retry: { max_attempts: 20 } } } }
+  writer: { kind: row-writer, count: 3, calls: { row: { timeout: 1s, retry: { max_attempts: 9 } } } }
+  row: { kind: versioned-row }
+faults: [{ id: cut, at: 1s, isolate: user, for: 300ms }]
+accept: [failed requests]
+expect:
+  - { event: retried, of: user, during: 2500ms..3s, at_most: 0 }
+  - { event: retried, of: any user, after: cut, within: 500ms }
+  - { event: write_conflicted, of: row, at_least: 2 }
+  - { state: leader_believed, of: user-1, during: 2s..3s, is: LEADER }
+"""
+KINDS = """experiment: 1
+scenario: s.yaml
+seeds: 1..2
+vary: [{ system.db.kind: [raft, measured-raft] }]
+baseline: measured-raft
+measures: [elections of db]
+"""
+
 SCENARIO = """# copies: 3 gives nothing-lost
 orrery: <1|2>
 title: utilisation and nothing-lost
@@ -145,6 +169,20 @@ class Upgrade(ProgramTest):
         self.write("f.yaml", version(MERGED, 1).replace("orrery: 1", "orrery: 2"))
         errors = self.orrery("validate", "f.yaml", codes=(2,)).stderr
         self.assertIn("the kind 'measured-raft' is now 'raft' with { short_logs: 2, campaign_sync: 2ms }", errors)
+
+    def test_expectations_about_merged_kinds_keep_their_meaning(self) -> None:
+        failed = []
+        for leader in ("db-1", "db-2", "db-3"):
+            run = self.json("run", self.write("s.yaml", OBSERVED.replace("LEADER", leader)))["runs"][0]
+            failed.append(sum(one["verdict"] != "held" for one in run["expectations"]))
+        self.assertEqual(sorted(failed), [0, 1, 1])
+
+    def test_an_experiment_varies_the_settings_of_a_merged_kind(self) -> None:
+        self.write("s.yaml", OBSERVED.partition("expect:")[0])
+        self.orrery("upgrade", self.write("e.yaml", KINDS))
+        self.assertIn("system.db.campaign_sync: [none, 2ms]", (self.folder / "e.yaml").read_text())
+        report = self.orrery("batch", "e.yaml", "--out", "out").stdout
+        self.assertIn("difference from raft / 2ms", " ".join(report.split()))
 
     def test_a_client_follows_the_leader_by_default_and_takes_every_policy(self) -> None:
         text = ("orrery: 2\ntitle: T\nrun_for: 2s\nsystem:\n  db: { kind: raft, count: 3 }\n"

@@ -291,6 +291,14 @@ TEST_CASE("the migration panel sees the writes of a replicated store, and the lo
   CHECK_THAT(raft.summary(raft.file.reached().since_start()), !Contains("entities differ"));
 }
 
+TEST_CASE("the migration panel sees that an event store or shards hold the same accounts as a database") {
+  for (const std::string variant : {"events", "back", "shards"}) {
+    PanelRun run("migration", ORRERY_SOURCE_DIR "/tests/patterns/strangler_fig/cases/accounts-move.yaml",
+                 {"--variant", variant});
+    CHECK_THAT(run.summary(8_s), Contains("legacy on standby") && !Contains(" differ"));
+  }
+}
+
 TEST_CASE("the shards panel names hot keys and offers their chunks") {
   PanelRun run("sharding", "sharding/hot-key", {"--until", "2s"});
   CHECK_THAT(run.summary(2_s), Contains("are for key 1"));

@@ -333,7 +333,7 @@ TEST_CASE("the longest step of a random request is drawn", "[slow]") {
 }
 
 TEST_CASE("a stale read opens as the smallest history, and a lesson sees no later response") {
-  ChartedRun run(test::scenario_of("lessons/systems/replicas", {{"system.replica.projection.time", "1s"}}));
+  ChartedRun run(test::scenario_of("lessons/systems/replicas", {{"system.replica.projection.service_time", "1s"}}));
   run.open_finding(Harm::stale_reads);
   while (run.viewer.can_step(1)) run.viewer.step(1);
   CHECK_THAT(run.text(),

@@ -29,7 +29,7 @@ system:
       write-model: { timeout: 1s }
       read-model: { timeout: 1s }
   write-model: { kind: service, data: key-value, service_time: 80ms, queue: { limit: 6 } }
-  read-model: { kind: read-model, subscribes_to: write-model, service_time: 80ms, queue: { limit: 6 }, projection: { time: 100ms } }
+  read-model: { kind: read-model, subscribes_to: write-model, service_time: 80ms, queue: { limit: 6 }, projection: { service_time: 100ms } }
 
 expect:
   - { invariants: all }

@@ -30,7 +30,7 @@ system:
       write-model: { timeout: 500ms }
       read-model: { timeout: 500ms }
   write-model: { kind: service, data: key-value, service_time: 2ms }
-  read-model: { kind: read-model, subscribes_to: write-model, workers: 2, service_time: 1ms, projection: { time: 1.5s } }
+  read-model: { kind: read-model, subscribes_to: write-model, workers: 2, service_time: 1ms, projection: { service_time: 1.5s } }
 
 expect:
   - { invariants: all }

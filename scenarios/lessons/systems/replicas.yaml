@@ -30,7 +30,7 @@ system:
       primary: { timeout: 300ms }
       replica: { timeout: 300ms }
   primary: { kind: service, data: key-value, service_time: 2ms }
-  replica: { kind: read-model, count: 2, subscribes_to: primary, workers: 2, service_time: 1ms, projection: { time: 200ms } }
+  replica: { kind: read-model, count: 2, subscribes_to: primary, workers: 2, service_time: 1ms, projection: { service_time: 200ms } }
 
 expect:
   - { invariants: all }

@@ -30,7 +30,7 @@ system:
       primary: { timeout: 300ms }
       replica: { timeout: 300ms }
   primary: { kind: service, data: key-value, service_time: 2ms }
-  replica: { kind: read-model, count: 2, subscribes_to: primary, workers: 2, service_time: 1ms, projection: { time: 1ms } }
+  replica: { kind: read-model, count: 2, subscribes_to: primary, workers: 2, service_time: 1ms, projection: { service_time: 1ms } }
 
 faults:
   - { id: cut, at: 3500ms, partition: alice and primary <-> bob and router and replica }

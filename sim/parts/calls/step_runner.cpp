@@ -351,11 +351,29 @@ void StepRunner::finish(Context& ctx, std::uint32_t slot, CallsOutcome outcome) 
   if (!parent.is_advancing) advance(ctx, frame.parent);
 }
 
+bool StepRunner::end_saga(Context& ctx, std::uint64_t ticket, CallsOutcome own_write) {
+  const std::optional<Scope> scope = awaiting_write_.take(ticket);
+  if (!scope) return false;
+  if (own_write == CallsOutcome::done) {
+    journal(ctx).saga_ended(ctx.self(), jobs_.take(scope->job).job.key, SagaEnd::done);
+    return false;
+  }
+  jobs_[scope->job].has_timed_out = false;
+  conclude(ctx, {.scope = *scope}, own_write);
+  return true;
+}
+
 void StepRunner::conclude(Context& ctx, const Frame& root, CallsOutcome outcome) {
   Running& running = jobs_[root.scope.job];
   if (running.background != kNoBackground) journal(ctx).background_ended(running.background);
   if (running.is_background) return owner_.end_background(jobs_.take(root.scope.job).job.ticket);
   const steps::Handler& handler = *running.job.handler;
+  if (outcome == CallsOutcome::done && !running.undos.empty() && std::exchange(running.job.has_own_write, false) &&
+      root.role != Frame::Role::undos) {
+    running.job.lends_worker = false;
+    awaiting_write_.set(running.job.ticket, root.scope);
+    return owner_.on_steps_end(ctx, running.job.ticket, outcome);
+  }
   const bool has_undone = root.role == Frame::Role::undos;
   if (!has_undone && outcome != CallsOutcome::done && !running.undos.empty() &&
       (outcome == CallsOutcome::refused ? handler.undoes_refusal

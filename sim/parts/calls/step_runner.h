@@ -60,7 +60,8 @@ class StepRunner final : private CallOwner {
     IdempotencyKey effect = 0;  // of an event
     Name operation = {};        // of the request, or the name of the event
     HandlerId announced = kNoHandler;
-    bool lends_worker = false;  // while it waits for nothing but delays
+    bool lends_worker = false;   // while it waits for nothing but delays
+    bool has_own_write = false;  // that follows the steps and decides whether they are undone
   };
 
   // Makes the calls of `values`. Both outlive the runner.
@@ -78,6 +79,9 @@ class StepRunner final : private CallOwner {
   static HandlerId announce(Context& ctx, const Job& job);
   // `part` is one of the handler's lists of steps.
   void run(Context& ctx, const Job& job, const steps::Step& part);
+  // Ends the saga of a job with `has_own_write`, whose steps are done. Returns true if it undoes them, which ends with
+  // another on_steps_end.
+  bool end_saga(Context& ctx, std::uint64_t ticket, CallsOutcome own_write);
 
   // The owner of jobs with `lends_worker` calls these at the end of each of its handlers.
   bool has_worker_changes() const { return !maybe_idle_.empty() || needs_worker(); }
@@ -160,6 +164,7 @@ class StepRunner final : private CallOwner {
   Slab<Running, 2> jobs_;
   Slab<Frame, 4> frames_;
   FlatTable<std::uint32_t> timed_;              // the frames of work and delays, by timer
+  FlatTable<Scope> awaiting_write_;             // the sagas for end_saga(), by ticket
   Ring<std::uint32_t> maybe_idle_, resumable_;  // jobs
 };
 

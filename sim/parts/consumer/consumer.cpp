@@ -4,16 +4,13 @@
 
 #include "parts/calls/call_events.h"
 #include "parts/calls/policies.h"
-#include "parts/calls/spans.h"
 #include "parts/kit/node_kind.h"
-#include "parts/protocol/stretched.h"
-#include "parts/protocol/timer_key.h"
 
 namespace orrery {
 
 namespace {
 
-constexpr Name kWorkedOn{"worked-on"}, kRetryDue{"retry-due"}, kDeploymentDue{"subscribe"};
+constexpr Name kDeploymentDue{"consumer-start"};
 
 }  // namespace
 
@@ -21,38 +18,30 @@ bool starts_at_latest(const ParameterValues& consumer) {
   return consumer.declared().find("start_from") != nullptr && consumer.word("start_from") == "latest";
 }
 
+Duration deployment_time(const ParameterValues& consumer) {
+  return consumer.has(Consumer::kBeginsAt.path) ? consumer.duration(Consumer::kBeginsAt.path) : Duration();
+}
+
 std::string Consumer::contradiction(const ParameterValues& values) {
   if (std::string text = FailurePolicy::contradiction(values); !text.empty()) return text;
   return contradiction_of_calls(values.calls());
 }
 
-Consumer::Consumer(const ParameterValues& values, MakeInbox make, Name draws)
+Consumer::Consumer(const ParameterValues& values, MakeInbox make, Name draws, Name timer)
     : FencedTask(values),
       values_(values),
-      make_inbox_(make),
-      draws_(draws),
-      policy_(FailurePolicy::of(values)),
-      workers_(values.has("workers") ? values.integer("workers") : 1),
-      calls_(values, *this) {}
+      make_inbox_(std::move(make)),
+      calls_(values, *this),
+      loop_({values.has(FailurePolicy::kOnFailure.path) ? FailurePolicy::of(values) : FailurePolicy(),
+             values.has("workers") ? values.integer("workers") : 1, timer, draws},
+            *this) {}
 
 void Consumer::on_start(Context& ctx) {
   calls_.callers().start(ctx);
-  const Duration left = values_.duration(kBeginsAt.path) - ctx.clock().since_start();
+  const Duration left = deployment_time(values_) - ctx.clock().since_start();
   is_deployed_ = left <= Duration();
   if (!is_deployed_) deployment_ = ctx.set_timer(kDeploymentDue, left);
   settle(ctx);
-}
-
-void Consumer::start_writers(Context& ctx) {
-  const auto start_writer = [&](LinkType type) -> std::unique_ptr<TopicWriter> {
-    const Link& link = spec_of(values_).link(type);
-    if (link.to == nullptr) return nullptr;
-    auto writer = as_source(*link.to).make_writer({link.to, std::string(link.topic), values_}, *this);
-    writer->start(ctx);
-    return writer;
-  };
-  if (!results_ && !inbox_->publishes_results()) results_ = start_writer(LinkType::publishes);
-  if (!dead_letters_ && !inbox_->source_keeps_dead_letters()) dead_letters_ = start_writer(LinkType::dead_letters);
 }
 
 void Consumer::on_message(Context& ctx, const Envelope& envelope) {
@@ -64,17 +53,17 @@ void Consumer::on_message(Context& ctx, const Envelope& envelope) {
 
 void Consumer::on_timer(Context& ctx, TimerId timer) {
   const auto is_taken_by = [&](auto& writer) { return writer && writer->on_timer(ctx, timer); };
-  if (const auto slot = timed_.take(table_key(timer)))
-    on_due(ctx, *slot);
-  else if (timer == deployment_)
+  if (timer == deployment_)
     is_deployed_ = true;
-  else if (!is_taken_by(results_) && !is_taken_by(dead_letters_) && !calls_.on_timer(ctx, timer) && inbox_)
+  else if (!loop_.on_timer(ctx, timer) && !is_taken_by(results_) && !is_taken_by(dead_letters_) &&
+           !calls_.on_timer(ctx, timer) && inbox_)
     inbox_->on_timer(ctx, timer);
   settle(ctx);
 }
 
 void Consumer::on_synced(Context& ctx, SyncId sync) {
   if (inbox_) inbox_->on_synced(ctx, sync);
+  settle(ctx);
 }
 
 void Consumer::on_reset(Context& ctx, NodeId peer) {
@@ -101,21 +90,17 @@ void Consumer::on_stop(Context& ctx) {
   settle(ctx);
 }
 
-// Calls that are in flight cannot be recalled, but an event that has had no effect yet is left to the next leader.
+// Calls that are in flight cannot be recalled. Every other event is left to the next leader.
 void Consumer::on_leadership_changed(Context& ctx) {
-  for (Slot slot = 0; slot < jobs_.size(); ++slot) {
-    Job& job = jobs_[slot];
-    if (job.stage != Stage::working && job.stage != Stage::backing_off) continue;
-    if (job.stage == Stage::working) spans::end_processing(ctx, job.taken.event, Span::End::cancelled);
-    cancel_timer(ctx, slot);
-    enter(slot, Stage::free);
-  }
+  loop_.drop_recallable(ctx);
+  results_.reset();
   settle(ctx);
 }
 
 // An inbox is replaced only when none of its events is in progress.
 void Consumer::follow_election(Context& ctx) {
-  if (inbox_ && is_work_stale() && free_slots_.size() == jobs_.size()) {
+  if (inbox_ && is_work_stale() && loop_.is_idle()) {
+    loop_.use(nullptr);
     inbox_->leave(ctx);
     inbox_.reset();
     ctx.hold_events(0);
@@ -124,59 +109,25 @@ void Consumer::follow_election(Context& ctx) {
   begin_work();
   inbox_ = make_inbox_(values_);
   inbox_->start(ctx, resume_from({}));
+  loop_.use(inbox_.get());
   subscription_ = inbox_->subscription(ctx);
-  start_writers(ctx);
+  const GroupSpec& group = spec_of(values_);
+  has_results_ = group.linked(LinkType::publishes) != nullptr && !inbox_->publishes_results();
+  if (has_results_) results_ = std::make_unique<ResultWriter>(ctx, values_, static_cast<ResultWriter::Owner&>(*this));
+  if (!dead_letters_ && group.linked(LinkType::dead_letters) != nullptr && !inbox_->source_keeps_dead_letters())
+    dead_letters_ = start_writer(ctx, values_, LinkType::dead_letters, *this);
 }
 
 void Consumer::settle(Context& ctx) {
-  for (Slot slot = 0; backing_off_ > 0 && slot < jobs_.size() && inbox_->is_closing(ctx); ++slot) {
-    if (jobs_[slot].stage != Stage::backing_off) continue;
-    cancel_timer(ctx, slot);
-    finish(ctx, slot, Inbox::Verdict::abandon);
-  }
+  loop_.abandon_retries(ctx);
   follow_election(ctx);
-  while (inbox_ && !is_work_stale() && busy_ + backing_off_ < workers_) {
-    std::optional<Inbox::Taken> next = inbox_->take(ctx);
-    if (!next) break;
-    if (free_slots_.empty()) {
-      free_slots_.push_back(static_cast<Slot>(jobs_.size()));
-      jobs_.emplace_back();
-    }
-    const Slot slot = free_slots_.back();
-    free_slots_.pop_back();
-    jobs_[slot] = {.taken = std::move(*next)};
-    begin(ctx, slot);
-  }
-  if (std::exchange(reported_busy_, busy_) != busy_) ctx.report_load({LoadSample::Kind::workers, busy_, 0, workers_});
+  loop_.take_work(ctx);
+  if (results_) results_->settle(ctx);
+  if (const std::int64_t busy = loop_.busy_workers(); std::exchange(reported_busy_, busy) != busy)
+    ctx.report_load({LoadSample::Kind::workers, busy, 0, loop_.rules().workers});
   if (!inbox_) return;
   inbox_->settle(ctx);
   if (token() != 0 && !is_work_stale()) hand_down(ctx, inbox_->finished_positions());
-}
-
-void Consumer::begin(Context& ctx, Slot slot) {
-  Job& job = jobs_[slot];
-  StoredEvent& event = job.taken.event;
-  if (job.taken.follows_dead_letter) {
-    enter(slot, Stage::dead_lettering);
-    return dead_letters_ ? dead_letters_->publish(ctx, event, slot) : finish(ctx, slot, Inbox::Verdict::dead_letter);
-  }
-  enter(slot, Stage::working);
-  spans::begin_processing(ctx, event);
-  const Duration time = policy_.poison_time && policy_.is_poison(event.key)
-                            ? *policy_.poison_time
-                            : calls_.service_time(event).sample_duration(ctx.random(draws_));
-  job.timer = ctx.set_work_timer(kWorkedOn, stretched(time, ctx.service_slowness()));
-  timed_.set(table_key(job.timer), slot);
-}
-
-void Consumer::on_due(Context& ctx, Slot slot) {
-  if (jobs_[slot].stage == Stage::backing_off) {
-    inbox_->on_retry(ctx, taken(slot).receipt);
-    return begin(ctx, slot);
-  }
-  if (policy_.is_poison(taken(slot).event.key)) return fail(ctx, slot, true);
-  enter(slot, Stage::calling);
-  apply(ctx, slot);
 }
 
 void Consumer::apply(Context& ctx, Slot slot) { calls_.call(ctx, subscription_, taken(slot).event, slot); }
@@ -184,15 +135,15 @@ void Consumer::apply(Context& ctx, Slot slot) { calls_.call(ctx, subscription_, 
 // A call that failed may or may not have had its effect, so the event is processed again with the same keys.
 void Consumer::on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) {
   const auto slot = static_cast<Slot>(ticket);
-  if (outcome == CallsOutcome::failed) return fail(ctx, slot, false);
+  if (outcome == CallsOutcome::failed) return loop_.fail(ctx, slot);
   complete(ctx, slot, calls_.empty() ? Inbox::Verdict::applied : Inbox::Verdict::done);
 }
 
 void Consumer::complete(Context& ctx, Slot slot, Inbox::Verdict verdict) {
-  spans::end_processing(ctx, jobs_[slot].taken.event, Span::End::ok);
-  if (!results_) return finish(ctx, slot, verdict);
-  enter(slot, Stage::publishing);
-  inbox_->on_publishing(ctx, taken(slot).receipt);
+  if (!has_results_) return loop_.finish(ctx, slot, verdict);
+  if (!results_) return loop_.drop(ctx, slot);
+  loop_.end_processing(ctx, slot, Span::End::ok);
+  loop_.pend(ctx, slot);
   StoredEvent result = taken(slot).event;
   result.effect = result_key(result);
   results_->publish(ctx, result, slot);
@@ -203,65 +154,25 @@ IdempotencyKey Consumer::result_key(const StoredEvent& event) const {
   return idempotency_key(event.effect, index(subscription_));
 }
 
+void Consumer::on_result_written(Context& ctx, std::uint64_t ticket) {
+  const auto slot = static_cast<Slot>(ticket);
+  const StoredEvent& event = taken(slot).event;
+  note_published(ctx, values_, LinkType::publishes, event);
+  if (const IdempotencyKey key = result_key(event); key != event.effect) journal(ctx).forwarded(ctx.self(), event, key);
+  loop_.finish(ctx, slot, Inbox::Verdict::done);
+}
+
+bool Consumer::set_aside(Context& ctx, Slot slot) {
+  if (dead_letters_) dead_letters_->publish(ctx, taken(slot).event, slot);
+  return dead_letters_ != nullptr;
+}
+
 // After a failed write, nobody knows whether the topic has the message.
 void Consumer::on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) {
   const auto slot = static_cast<Slot>(ticket);
-  const StoredEvent& event = taken(slot).event;
-  const bool is_result = jobs_[slot].stage == Stage::publishing;
-  if (outcome != Outcome::ok)
-    return is_result ? finish(ctx, slot, Inbox::Verdict::redeliver) : back_off(ctx, slot, policy_.backoff.low);
-  note_published(ctx, values_, is_result ? LinkType::publishes : LinkType::dead_letters, event);
-  if (is_result) journal(ctx).forwarded(ctx.self(), event, result_key(event));
-  finish(ctx, slot, is_result ? Inbox::Verdict::done : Inbox::Verdict::dead_letter);
-}
-
-void Consumer::fail(Context& ctx, Slot slot, bool is_poison) {
-  using Action = FailurePolicy::Action;
-  Job& job = jobs_[slot];
-  spans::end_processing(ctx, job.taken.event, Span::End::failed);
-  if (is_work_stale()) return enter(slot, Stage::free);
-  const std::optional<std::int64_t> deliveries = inbox_->deliveries(job.taken.receipt, is_poison);
-  const auto [action, backoff] = job.attempts.add(ctx, policy_, is_poison, deliveries);
-  inbox_->on_failed(ctx, job.taken.receipt, {action, job.attempts.count(), is_poison});
-  switch (action) {
-    case Action::retry: return deliveries ? finish(ctx, slot, Inbox::Verdict::redeliver) : back_off(ctx, slot, backoff);
-    case Action::skip: return finish(ctx, slot, Inbox::Verdict::skip);
-    case Action::block: return finish(ctx, slot, Inbox::Verdict::block);
-    case Action::crash: return;
-    case Action::dead_letter: break;
-  }
-  if (!dead_letters_) return finish(ctx, slot, Inbox::Verdict::dead_letter);
-  enter(slot, Stage::dead_lettering);
-  dead_letters_->publish(ctx, job.taken.event, slot);
-}
-
-void Consumer::back_off(Context& ctx, Slot slot, Duration backoff) {
-  if (is_work_stale()) return enter(slot, Stage::free);
-  enter(slot, Stage::backing_off);
-  jobs_[slot].timer = ctx.set_timer(kRetryDue, backoff);
-  timed_.set(table_key(jobs_[slot].timer), slot);
-}
-
-void Consumer::finish(Context& ctx, Slot slot, Inbox::Verdict verdict) {
-  enter(slot, Stage::free);
-  inbox_->finish(ctx, taken(slot).receipt, taken(slot).event, verdict);
-}
-
-void Consumer::enter(Slot slot, Stage stage) {
-  const auto count = [&](Stage counted, std::int64_t change) {
-    if (counted == Stage::backing_off)
-      backing_off_ += change;
-    else if (counted != Stage::free && counted != Stage::publishing)
-      busy_ += change;
-  };
-  count(std::exchange(jobs_[slot].stage, stage), -1);
-  count(stage, 1);
-  if (stage == Stage::free) free_slots_.push_back(slot);
-}
-
-void Consumer::cancel_timer(Context& ctx, Slot slot) {
-  timed_.take(table_key(jobs_[slot].timer));
-  ctx.cancel_timer(jobs_[slot].timer);
+  if (outcome != Outcome::ok) return loop_.retry(ctx, slot, loop_.rules().failure.backoff.low);
+  note_published(ctx, values_, LinkType::dead_letters, taken(slot).event);
+  loop_.finish(ctx, slot, Inbox::Verdict::dead_letter);
 }
 
 bool Consumer::audit(Context& ctx, Audit& audit) {

@@ -1,4 +1,4 @@
-// An inbox that gives out one event at a time, and names it by a number in its Records.
+// An inbox that names an event by a number in its Records.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@ class EventInbox : public Inbox {
  protected:
   struct Entry {
     StoredEvent event;
-    std::int64_t number = 0;  // its receipt: the same at each delivery, and rising within its key
+    std::int64_t number = 0;  // the same at each delivery, and rising within its key
     std::int64_t behind = 0;  // newer events at the source when it was delivered
   };
 

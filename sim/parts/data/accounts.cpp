@@ -19,17 +19,16 @@ constexpr Rule kRules[] = {
 
 }  // namespace
 
-Result Accounts::read(const Operation& operation) const {
-  const Entity account = entity(operation.key);
+Result Accounts::state_of(std::int64_t key) const {
+  const Entity account = entity(key);
   Result result;
   result.value = initial_balance_ + account.state.balance;
   result.version = account.version;
   return result;
 }
 
-Result Accounts::decide(const Operation& operation, std::vector<StoredEvent>& events) const {
-  Result result = read(operation);
-  if (is_read(operation.what)) return result;
+Result Accounts::execute(const Operation& operation, std::vector<StoredEvent>& events) const {
+  Result result = state_of(operation.key);
   const Rule* rule = std::find_if(std::begin(kRules), std::end(kRules),
                                   [&](const Rule& known) { return known.operation == operation.what; });
   if (rule == std::end(kRules)) return AnswerStatus::failed;

@@ -37,6 +37,7 @@ inline constexpr DomainEvent kReturned{"returned", Tone::undecided, Weight::deta
                                        "appends an event: {c} coin{s} refunded to account {a}"};
 inline constexpr DomainEvent kClosed{"closed", Tone::plain, Weight::detail, "appends an event: account {a} closed"};
 inline constexpr DomainEvent kEvents[] = {kDeposited, kWithdrawn, kSent, kReceived, kReturned, kClosed};
+inline constexpr Name kCauses[] = {kDeposit, kWithdraw, kSend, kReceive, kTakeBack, kClose};  // of each event
 
 struct Account {
   std::int64_t balance = 0;
@@ -50,13 +51,13 @@ class Accounts final : public Entities<accounts::Account> {
  public:
   explicit Accounts(std::int64_t initial_balance = 0) : initial_balance_(initial_balance) {}
   bool is_read(Name operation) const override { return operation == accounts::kGet; }
-  // The balance.
-  Result read(const Operation& operation) const override;
-  // Answers the balance that it leaves; `conflict` where the rules refuse it, and then there is no event. The value of
-  // an event is its amount.
-  Result decide(const Operation& operation, std::vector<StoredEvent>& events) const override;
 
  private:
+  // The balance.
+  Result state_of(std::int64_t key) const override;
+  // Answers the balance that it leaves; `conflict` where the rules refuse it, and then there is no event. The value of
+  // an event is its amount.
+  Result execute(const Operation& operation, std::vector<StoredEvent>& events) const override;
   void apply(accounts::Account& account, const StoredEvent& event) override;
 
   std::int64_t initial_balance_;  // Account::balance is relative to it

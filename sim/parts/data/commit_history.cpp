@@ -1,6 +1,7 @@
 #include "parts/data/commit_history.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/core/check.h"
 #include "parts/data/accounts.h"
@@ -76,6 +77,17 @@ std::optional<Commit> audited_write(const Record& record) {
   Commit write = commit_made_by(record, Commit::Form::row, record.a, record.b);
   write.value = record.c;
   return write;
+}
+
+std::optional<Commit> WritesWithOrigin::follow(const Record& record) {
+  if (std::optional<Commit> write = reported_write(record)) {
+    if (write->form != Commit::Form::event) return write;
+    event_ = write;
+  } else if (event_ && record.kind == RecordKind::event && record.name == service::kEffectApplied.id()) {
+    event_->origin = {NodeId{static_cast<std::uint32_t>(record.c)}, record.a};
+    return std::exchange(event_, std::nullopt);
+  }
+  return std::nullopt;
 }
 
 std::vector<Name> CommitHistory::write_and_recovery_events() {

@@ -55,6 +55,15 @@ std::optional<Commit> reported_write(const Record& record);
 // The entity, version and value of a row, which a service with `data_audit` records after the write.
 std::optional<Commit> audited_write(const Record& record);
 
+// As reported_write(), but it gives an event later, with the Record that has its origin.
+class WritesWithOrigin {
+ public:
+  std::optional<Commit> follow(const Record& record);
+
+ private:
+  std::optional<Commit> event_;
+};
+
 class CommitHistory {
  public:
   // What a Record has changed.

@@ -19,11 +19,9 @@ void raise_to_token(std::map<std::int64_t, std::int64_t>& fences, const StoredEv
 }  // namespace
 
 std::optional<Result> Data::fence_refusal(const Operation& operation) const {
-  if (fences_.empty() || !operation.body.holds<Fence>()) return std::nullopt;
-  const Fence& fence = *operation.body.as<Fence>();
-  const auto raised = fences_.find(fence.entity);
-  if (raised == fences_.end() || raised->second <= fence.epoch) return std::nullopt;
-  return Result{AnswerStatus::redirected, 0, 0, {kNoNode, raised->second}};
+  if (fences_.empty()) return std::nullopt;
+  return refusal_by_fence(operation,
+                          [this](std::int64_t entity) { return fences_.contains(entity) ? fences_.at(entity) : 0; });
 }
 
 void Data::raise_fences(const std::map<std::int64_t, std::int64_t>& fences) {

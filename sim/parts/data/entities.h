@@ -1,14 +1,17 @@
 // What machines that keep entities by key have in common: accounts, orders. A machine adds its rules: what an operation
-// leads to (decide) and what an event changes (apply).
+// leads to (execute) and what an event changes (apply).
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <utility>
 #include <vector>
 
 #include "parts/data/state_machine.h"
+#include "parts/protocol/bulk_rows.h"
 #include "parts/protocol/digest.h"
+#include "parts/protocol/fence.h"
 
 namespace orrery {
 
@@ -16,16 +19,27 @@ namespace orrery {
 template <class State>
 class Entities : public StateMachine {
  public:
+  Result read(const Operation& operation) const final { return refusal(operation).value_or(state_of(operation.key)); }
+  Result decide(const Operation& operation, std::vector<StoredEvent>& events) const final {
+    if (const auto refused = refusal(operation)) return *refused;
+    if (is_read(operation.what)) return state_of(operation.key);
+    if (operation.what == kBulkInsert) return {};
+    if (operation.what != kRaise) return execute(operation, events);
+    const Entity fence = entity(operation.key);
+    events.push_back({kRaise, operation.key, fence.version + 1, std::max(fence.epoch, operation.value)});
+    return {AnswerStatus::ok, events.back().value, events.back().version};
+  }
   void evolve(const StoredEvent& event) final {
     Entity& entity = entities_[event.key];
     sum_ -= digest_of(event.key, entity);
     entity.version = event.version;
     entity.lineage = event.lineage;
+    if (event.what == kRaise) entity.epoch = event.value;
     apply(entity.state, event);
     sum_ += digest_of(event.key, entity);
   }
   // An event holds an amount, whereas the response reports the entity's state.
-  Result result_of(const StoredEvent& event) const final { return read({{}, event.key}); }
+  Result result_of(const StoredEvent& event) const final { return state_of(event.key); }
   Part part(const KeyTest& is_wanted = nullptr) const final {
     std::map<std::int64_t, Entity> wanted;
     for (const auto& [key, entity] : entities_)
@@ -60,9 +74,13 @@ class Entities : public StateMachine {
     State state;
     std::int64_t version = 0;
     Lineage lineage = 0;
+    std::int64_t epoch = 0;  // of a fence
   };
   static constexpr Bytes kEntitySize = 32;
 
+  virtual Result state_of(std::int64_t key) const = 0;
+  // As decide(), of an operation that is no read.
+  virtual Result execute(const Operation& operation, std::vector<StoredEvent>& events) const = 0;
   virtual void apply(State& state, const StoredEvent& event) = 0;
   // An entity that was never written is as a new one.
   Entity entity(std::int64_t key) const {
@@ -71,6 +89,9 @@ class Entities : public StateMachine {
   }
 
  private:
+  std::optional<Result> refusal(const Operation& operation) const {
+    return refusal_by_fence(operation, [this](std::int64_t key) { return entity(key).epoch; });
+  }
   static std::uint64_t digest_of(std::int64_t key, const Entity& entity) {
     if (entity.version == 0) return 0;
     return static_cast<std::uint64_t>(Digest().add(key).add(entity.version).add(entity.state.digest()).value());

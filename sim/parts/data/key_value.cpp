@@ -1,7 +1,6 @@
 #include "parts/data/key_value.h"
 
 #include <algorithm>
-#include <optional>
 
 #include "parts/protocol/bulk_rows.h"
 #include "parts/protocol/digest.h"
@@ -9,22 +8,8 @@
 
 namespace orrery {
 
-namespace {
-
-// What bears an older epoch than the store was told of.
-template <class ValueOf>
-std::optional<Result> refusal(const StoredValue& body, const ValueOf& value_of) {
-  if (!body.holds<Fence>()) return std::nullopt;
-  const Fence* fence = body.as<Fence>();
-  const std::int64_t latest = value_of(fence->entity);
-  if (latest <= fence->epoch) return std::nullopt;
-  return Result{AnswerStatus::redirected, 0, 0, {kNoNode, latest}};
-}
-
-}  // namespace
-
 Result KeyValueStore::read(const Operation& operation) const {
-  if (const auto refused = refusal(operation.body, [this](std::int64_t key) { return row_of(key).value; }))
+  if (const auto refused = refusal_by_fence(operation, [this](std::int64_t key) { return row_of(key).value; }))
     return *refused;
   const Row row = row_of(operation.key);
   Result result{AnswerStatus::ok, row.value, row.version};
@@ -33,7 +18,7 @@ Result KeyValueStore::read(const Operation& operation) const {
 }
 
 Result KeyValueStore::decide(const Operation& operation, std::vector<StoredEvent>& events) const {
-  if (const auto refused = refusal(operation.body, [this](std::int64_t key) { return row_of(key).value; }))
+  if (const auto refused = refusal_by_fence(operation, [this](std::int64_t key) { return row_of(key).value; }))
     return *refused;
   if (operation.what == kCreate) return create(operation, events);
   const Row row = row_of(operation.key);

@@ -30,7 +30,7 @@ inline bool has_replication_slots(const GroupSpec& store) {
 // The group's nodes capture the log of their source, if they fetch from it at all.
 inline bool captures_log(const GroupSpec& reader) { return effect_of(*reader.kind) == ConsumerRole::Effect::relay; }
 
-// Only the primary among the `replicas` acts on it.
+// Only the leader among the `replicas` acts on it.
 template <Message M>
 void send_to_replicas(Context& ctx, std::span<const NodeId> replicas, const M& message) {
   for (const NodeId node : replicas) ctx.send(node, message);

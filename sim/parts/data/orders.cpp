@@ -17,17 +17,16 @@ std::vector<StoredEvent> orders::upcast(const StoredEvent& event) {
   return {placed, paid};
 }
 
-Result Orders::read(const Operation& operation) const {
-  const Entity order = entity(operation.key);
+Result Orders::state_of(std::int64_t key) const {
+  const Entity order = entity(key);
   Result result;
   result.value = static_cast<std::int64_t>(order.state.stage);
   result.version = order.version;
   return result;
 }
 
-Result Orders::decide(const Operation& operation, std::vector<StoredEvent>& events) const {
-  Result result = read(operation);
-  if (is_read(operation.what)) return result;
+Result Orders::execute(const Operation& operation, std::vector<StoredEvent>& events) const {
+  Result result = state_of(operation.key);
   const Entity order = entity(operation.key);
   const auto leads_to = [&](orders::Stage stage, Name event, std::int64_t value) {
     events.push_back({.what = event, .key = operation.key, .version = ++result.version, .value = value});

@@ -32,6 +32,7 @@ inline constexpr DomainEvent kShipped{"shipped", Tone::serving, Weight::detail, 
 inline constexpr DomainEvent kCancelled{"cancelled", Tone::undecided, Weight::detail,
                                         "appends an event: order {a} cancelled"};
 inline constexpr DomainEvent kEvents[] = {kBought, kPlaced, kPaid, kShipped, kCancelled};
+inline constexpr Name kCauses[] = {kPlace, kPlace, kPay, kShip, kCancel};  // of each event
 
 enum class Stage : std::uint8_t { none, placed, paid, shipped, cancelled };
 
@@ -57,13 +58,13 @@ class Orders final : public Entities<orders::OrderState> {
       : version_(version), card_limit_(card_limit) {}
 
   bool is_read(Name operation) const override { return operation == orders::kGet; }
-  // The stage.
-  Result read(const Operation& operation) const override;
-  // `place` has the amount in euros as its value. What the order's stage does not allow is answered `conflict`, without
-  // an event.
-  Result decide(const Operation& operation, std::vector<StoredEvent>& events) const override;
 
  private:
+  // The stage.
+  Result state_of(std::int64_t key) const override;
+  // `place` has the amount in euros as its value. What the order's stage does not allow is answered `conflict`, without
+  // an event.
+  Result execute(const Operation& operation, std::vector<StoredEvent>& events) const override;
   void apply(orders::OrderState& order, const StoredEvent& event) override;
 
   const std::int64_t version_, card_limit_;

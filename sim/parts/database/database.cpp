@@ -20,7 +20,7 @@ constexpr Duration kReplayTimeMax = Duration::seconds(1'000'000'000);
 Database::Database(const ParameterValues& values)
     : values_(values), operations_(machine_operations(values.word("data"))), pool_(values), locks_(values) {
   server_.set_key_rules(KeyRules(values, true));
-  if (values.word("data") == "key-value") operations_.insert(operations_.end(), {kRaise, kBulkInsert});
+  operations_.insert(operations_.end(), {kRaise, kBulkInsert});
 }
 
 void Database::initialize(Context& ctx) {

@@ -52,9 +52,9 @@ std::optional<LeaderRole> lease_leadership(const GroupSpec& group) {
 
 }  // namespace
 
-ElectedNode::ElectedNode(std::unique_ptr<LeaderTask> task, std::unique_ptr<election::Candidate> candidate)
-    : candidate_(std::move(candidate)), task_(std::move(task)) {
-  task_->attach(*candidate_);
+ElectedNode::ElectedNode(std::unique_ptr<Node> task, std::unique_ptr<election::Candidate> candidate)
+    : candidate_(std::move(candidate)), task_(std::move(task)), leader_(dynamic_cast<LeaderTask&>(*task_)) {
+  leader_.attach(*candidate_);
 }
 
 void ElectedNode::on_start(Context& ctx) {
@@ -110,24 +110,24 @@ void ElectedNode::on_stop(Context& ctx) {
 
 // A leader that shuts down keeps its lease until it has finished the work in progress.
 void ElectedNode::end_handler(Context& ctx) {
-  if (std::exchange(token_told_, candidate_->token()) != candidate_->token()) task_->on_leadership_changed(ctx);
+  if (std::exchange(token_told_, candidate_->token()) != candidate_->token()) leader_.on_leadership_changed(ctx);
   if (ctx.is_stopping() && task_->has_drained()) candidate_->resign(ctx);
 }
+
+bool has_own_election(const NodeKind& kind) { return can_lead(kind) && kind.leadership != lease_leadership; }
 
 NodeKind with_election(NodeKind kind) {
   using namespace election;
   std::vector<Parameter> rows(kind.parameters->begin(), kind.parameters->end());
   rows.insert(rows.end(), parameters().begin(), parameters().end());
-  if (kind.caller) rows.push_back(kFencingRow);
+  if (originates_requests(kind)) rows.push_back(kFencingRow);
   // `make` owns the parameters, so they live as long as any copy of the kind.
   const auto owned = std::make_shared<const Parameters>(std::move(rows));
   kind.parameters = owned.get();
   kind.make = [owned, make = kind.make](const ParameterValues& values) -> std::unique_ptr<Node> {
     std::unique_ptr<Node> node = make(values);
     if (!has_election(values)) return node;
-    ORRERY_CHECK(dynamic_cast<LeaderTask*>(node.get()) != nullptr, "a kind with an election to make a LeaderTask");
-    std::unique_ptr<LeaderTask> task(static_cast<LeaderTask*>(node.release()));
-    return std::make_unique<ElectedNode>(std::move(task), make_candidate(values));
+    return std::make_unique<ElectedNode>(std::move(node), make_candidate(values));
   };
   kind.misfit = [own = kind.misfit](const GroupSpec& group) {
     std::string text = own ? own(group) : std::string();
@@ -138,7 +138,8 @@ NodeKind with_election(NodeKind kind) {
   kind.fields.insert(kind.fields.end(), {kCandidateRole, kFencingToken});
   kind.events.insert(kind.events.end(), {kCandidateQueued, kCandidateWoken, kTakeoverStarted, kLeadershipAcquired,
                                          kLeaseRenewed, kLeadershipLost, kLeaseOutlived});
-  if (kind.caller) kind.events.insert(kind.events.end(), {kLeaderWrote, kLateWriteAccepted, kWriteFenced});
+  if (originates_requests(kind))
+    kind.events.insert(kind.events.end(), {kLeaderWrote, kLateWriteAccepted, kWriteFenced});
   kind.messages.push_back(&message_type<coordination::Request>);
   return kind;
 }

@@ -11,7 +11,8 @@ namespace orrery {
 
 class ElectedNode : public Node {
  public:
-  ElectedNode(std::unique_ptr<LeaderTask> task, std::unique_ptr<election::Candidate> candidate);
+  // `task` must be a LeaderTask too.
+  ElectedNode(std::unique_ptr<Node> task, std::unique_ptr<election::Candidate> candidate);
 
   void on_start(Context& ctx) override;
   void on_restart(Context& ctx) override;
@@ -30,11 +31,16 @@ class ElectedNode : public Node {
   void end_handler(Context& ctx);
 
   const std::unique_ptr<election::Candidate> candidate_;
-  const std::unique_ptr<LeaderTask> task_;
+  const std::unique_ptr<Node> task_;
+  LeaderTask& leader_;  // the same object
   std::int64_t token_told_ = 0;
 };
 
-// The kind with the section `election`. It must make a LeaderTask, which must be a FencedTask if the kind makes calls.
+// The kind with the section `election`. It must make a LeaderTask, which must be a FencedTask if the kind
+// originates requests.
 NodeKind with_election(NodeKind kind);
+
+// Its nodes choose a leader by a protocol of their own, and not through the section `election`.
+bool has_own_election(const NodeKind& kind);
 
 }  // namespace orrery

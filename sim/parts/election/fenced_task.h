@@ -24,7 +24,7 @@ inline constexpr DomainEvent kWriteFenced{"write_fenced", Tone::failing, Weight:
 
 }  // namespace election
 
-class FencedTask : public LeaderTask, protected EventCallsOwner {
+class FencedTask : public Node, public LeaderTask, protected EventCallsOwner {
  protected:
   explicit FencedTask(const ParameterValues& values);
 

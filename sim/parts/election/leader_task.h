@@ -1,4 +1,4 @@
-// A node whose work can be restricted to one elected instance of its group. See with_election in elected_node.h.
+// The part of a node whose work can be restricted to one elected instance of its group. See elected_node.h.
 #pragma once
 
 #include <cstdint>
@@ -12,8 +12,10 @@ namespace election {
 class Candidate;
 }  // namespace election
 
-class LeaderTask : public Node {
+class LeaderTask {
  public:
+  virtual ~LeaderTask() = default;
+
   // Before on_start, if the group has an election. The candidate outlives the task.
   void attach(election::Candidate& candidate) { candidate_ = &candidate; }
   // token() has changed. Never called from within another handler of the task.

@@ -56,6 +56,7 @@ Aggregate::Decision Aggregate::decide(const Operation& operation, const Origin& 
   for (StoredEvent& event : decision.events) {
     event.origin = origin;
     event.effect = effect;
+    event.lineage = operation.copied;
   }
   return decision;
 }

@@ -34,6 +34,7 @@ constexpr EventDomain kDomains[] = {
      .make = [](std::int64_t) -> std::unique_ptr<StateMachine> { return std::make_unique<Accounts>(); },
      .operations = accounts::kOperations,
      .events = accounts::kEvents,
+     .causes = accounts::kCauses,
      .reactions = kTransfers,
      .schemas = 2,
      .state_text = balance_text,
@@ -43,6 +44,7 @@ constexpr EventDomain kDomains[] = {
      .make = [](std::int64_t schema) -> std::unique_ptr<StateMachine> { return std::make_unique<Orders>(schema); },
      .operations = orders::kOperations,
      .events = orders::kEvents,
+     .causes = orders::kCauses,
      .reactions = kFulfilments,
      .schemas = 2,
      .upcast = orders::upcast,
@@ -64,6 +66,16 @@ const EventDomain* find_event_domain(NameId event) {
     for (const DomainEvent& known : domain.events)
       if (known.id() == event) return &domain;
   return nullptr;
+}
+
+// A key-value event holds the new value, also that of an `add`.
+Operation repetition_of(const StoredEvent& event) {
+  Operation write{client_history::kPut, event.key, orders::whole_amount(event), event.version - 1};
+  write.copied = event.lineage;
+  for (const EventDomain& domain : kDomains)
+    for (std::size_t n = 0; n < domain.events.size(); ++n)
+      if (domain.events[n].name == event.what) write.what = domain.causes[n];
+  return write;
 }
 
 }  // namespace orrery

@@ -26,6 +26,7 @@ struct EventDomain {
   std::unique_ptr<StateMachine> (*make)(std::int64_t schema);
   std::span<const Name> operations;  // that a command handler carries out
   std::span<const DomainEvent> events;
+  std::span<const Name> causes;  // the operation that leads to each of the events
   std::span<const Reaction> reactions;
   std::int64_t schemas = 1;  // the latest
   // An event of an older schema in the words of the latest, as one event or several; itself where nothing changed.
@@ -39,5 +40,8 @@ struct EventDomain {
 std::span<const EventDomain> event_domains();
 const EventDomain& event_domain(std::string_view name);  // of one that there is
 const EventDomain* find_event_domain(NameId event);      // whose event it is; nullptr: of none
+
+// The write that has the effect of the event on a copy of its entity, if that copy has the version before it.
+Operation repetition_of(const StoredEvent& event);
 
 }  // namespace orrery

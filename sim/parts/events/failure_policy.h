@@ -57,6 +57,8 @@ struct FailurePolicy {
                                          "",
                                          "Percentage of keys whose messages always fail processing (poison messages)",
                                          against(harms::kBacklog | harms::kLoss, "0%")};
+  static constexpr Parameter kPoisonKey{"poison_key", ParameterType::integer, "none", "0..",
+                                        "Key of an entity, such as an account, whose messages always fail processing"};
   static constexpr Parameter kOnPoison{
       "on_poison",
       ParameterType::choice,
@@ -92,7 +94,7 @@ struct FailurePolicy {
                          action_of(values.word(kOnFailure.path)), values.duration(kRestartAfter.path),
                          action_of(values.word(kOnPoison.path))};
     if (values.has(kPoisonRate.path)) policy.poison_rate = values.number(kPoisonRate.path);
-    if (values.has("poison_key")) policy.poison_key = values.integer("poison_key");
+    if (values.has(kPoisonKey.path)) policy.poison_key = values.integer(kPoisonKey.path);
     if (values.has("poison_time")) policy.poison_time = values.duration("poison_time");
     return policy;
   }
@@ -113,9 +115,10 @@ struct FailurePolicy {
     return {};
   }
 
+  bool has_poison() const { return poison_key || poison_rate > 0; }
   bool is_poison(std::int64_t key) const {
     constexpr std::uint64_t kParts = 1'000'000;
-    if (poison_rate <= 0) return key == poison_key;
+    if (poison_rate <= 0 || key == poison_key) return key == poison_key;
     const auto part = static_cast<std::uint64_t>(Digest().add(key).value()) % kParts;
     return static_cast<double>(part) < poison_rate * static_cast<double>(kParts);
   }

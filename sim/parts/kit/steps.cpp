@@ -47,10 +47,10 @@ void separate_outer_delays(Handler& handler) {
   steps.erase(last, steps.end());
 }
 
-bool compensates(const Step& step) {
+bool compensates(const Step& step, bool by_reaction) {
   if (!step.is_awaited) return false;
-  return !step.undo.empty() || !step.on_failure.steps.empty() || !step.on_refusal.steps.empty() ||
-         std::ranges::any_of(step.steps, compensates);
+  return !step.undo.empty() || (by_reaction && !(step.on_failure.steps.empty() && step.on_refusal.steps.empty())) ||
+         std::ranges::any_of(step.steps, [&](const Step& part) { return compensates(part, by_reaction); });
 }
 
 class HandlerLinker {
@@ -59,7 +59,7 @@ class HandlerLinker {
 
   void link() {
     std::vector<Step>& before = handler_.before_commit.steps;
-    handler_.is_saga = compensates(handler_.before_commit) && !executes_operations(group_);
+    handler_.is_saga = compensates(handler_.before_commit, !executes_operations(group_));
     link(handler_.before_commit, {});
     if (group_.kind->server && !executes_operations(group_)) mark_data_calls();
     if (group_.kind->server) separate_outer_delays(handler_);

@@ -2,6 +2,7 @@
 
 #include "base/core/check.h"
 #include "parts/calls/call_events.h"
+#include "parts/election/elected_node.h"
 #include "parts/kit/node_kind.h"
 #include "parts/metrics/duplicate_effects.h"
 #include "parts/metrics/request_events.h"
@@ -285,7 +286,7 @@ class QueuesMeasure final : public Measure {
   Count waited_{window()};
 };
 
-bool serves_calls(const NodeKind& kind) { return kind.server && !can_lead(kind); }
+bool serves_calls(const NodeKind& kind) { return kind.server && !has_own_election(kind); }
 
 }  // namespace
 

@@ -1,9 +1,11 @@
-// A fencing token: the epoch of the map by which a caller goes, as the body of what it asks of a key-value store.
+// A fencing token: the epoch of the map by which a caller goes, as the body of what it asks of a store.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "base/core/name.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery {
 
@@ -16,5 +18,15 @@ struct Fence {
 
 // The operation that tells it: the value under the entity is never less from then on.
 inline constexpr Name kRaise{"raise"};
+
+// The response to an operation whose fence is outdated. `epoch_of` gives the latest epoch of a fence's entity.
+template <class EpochOf>
+std::optional<Result> refusal_by_fence(const Operation& operation, const EpochOf& epoch_of) {
+  if (!operation.body.holds<Fence>()) return std::nullopt;
+  const Fence* fence = operation.body.as<Fence>();
+  const std::int64_t latest = epoch_of(fence->entity);
+  if (latest <= fence->epoch) return std::nullopt;
+  return Result{AnswerStatus::redirected, 0, 0, {kNoNode, latest}};
+}
 
 }  // namespace orrery

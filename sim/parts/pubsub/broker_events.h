@@ -135,6 +135,9 @@ inline constexpr DomainEvent kMessageDone{"message_done", Tone::plain, Weight::d
 // It has published what came of a message, in a transaction: done when that is committed. As message_begun.
 inline constexpr DomainEvent kResultPublished{"result_published", Tone::plain, Weight::detail,
                                               "publishes the result of {peer}'s message {op}"};
+// It has lost its leadership. The transaction still counts if its commit was already requested. a: its results.
+inline constexpr DomainEvent kTransactionAbandoned{"transaction_abandoned", Tone::undecided, Weight::detail,
+                                                   "abandons its open transaction with {a} result{s}"};
 // The work that it has begun takes longer than a member may stay away. a: messages that are left of it.
 inline constexpr DomainEvent kPollIntervalExceeded{"poll_interval_exceeded", Tone::failing, Weight::story,
                                                    "leaves its group: processing exceeded max_poll_interval"};

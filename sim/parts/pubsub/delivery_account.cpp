@@ -113,6 +113,8 @@ void DeliveryAccount::on_event_by(Member& member, const Record& event) {
     complete(event.node, end_work(member, event.a, event.b), subscription);
   } else if (event.name == kResultPublished.id()) {
     member.published.insert(&end_work(member, event.a, event.b));
+  } else if (event.name == kTransactionAbandoned.id()) {
+    member.left = std::exchange(member.published, {});
   } else if (event.name == kWorkFailed.id()) {
     member.is_failing = true;
     if (!group.has_offsets) end_work(member, event.a, {});

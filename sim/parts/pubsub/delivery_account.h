@@ -164,7 +164,7 @@ class DeliveryAccount {
     // The operation of the latest message that it republished, which precedes dead_lettered if it is a dead letter.
     std::int64_t forwarded = kUnknown;
     // Messages whose results are in a transaction that is not committed yet. `left`: the same of a process that has
-    // crashed since, and may have requested the commit.
+    // crashed or lost its leadership since, and may have requested the commit.
     std::set<const Message*> published, left;
     std::int64_t transaction = 0;  // the number of the latest that was committed
     std::map<std::int32_t, std::int64_t> finished_to;  // by partition, for its subscription: see oldest_unfinished()

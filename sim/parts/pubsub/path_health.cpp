@@ -63,8 +63,8 @@ PathHealth::PathHealth(const EventPath& path, const ParameterValues& consumer, c
 }
 
 void PathHealth::add_delays(const ParameterValues& values) {
-  for (const std::string_view path : {"poll", "linger", "time", "feed.delay", "initial_delay", "service_time",
-                                      "disk.sync", "election_timeout", "projection.time", "failover.after"})
+  for (const std::string_view path : {"poll", "linger", "feed.delay", "initial_delay", "service_time", "disk.sync",
+                                      "election_timeout", "projection.service_time", "failover.after"})
     delay_ += length_of(values, path);
   if (values.has("election")) delay_ += values.duration("election.lease_duration");
 }

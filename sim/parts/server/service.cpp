@@ -87,7 +87,7 @@ Service::Service(const ParameterValues& values)
   store_->enable_compaction(make_machine(values_, kBytesPerKey), followers_of(system_of(values), &spec_of(values)));
   copy_ = std::make_unique<StoreCopy>(*store_, values_.has("data_size") ? values_.size("data_size") : 0);
   operations_ = answers(values_);
-  if (values_.word("data") == "key-value") operations_.insert(operations_.end(), {kRaise, kBulkInsert});
+  operations_.insert(operations_.end(), {kRaise, kBulkInsert});
 }
 
 void Service::on_start(Context& ctx) {
@@ -241,7 +241,8 @@ StepRunner::Job Service::job_of(std::uint32_t slot) const {
           .entity = request.operation.key,
           .operation = request.operation.what,
           .announced = request.announced,
-          .lends_worker = request.has_worker && !locks_.is_used()};
+          .lends_worker = request.has_worker && !locks_.is_used(),
+          .has_own_write = store_ && !request.is_committed};
 }
 
 std::uint64_t Service::begin_background(std::uint64_t ticket) {
@@ -348,6 +349,8 @@ void Service::on_steps_end(Context& ctx, std::uint64_t ticket, CallsOutcome outc
   Request& request = requests_[slot];
   if (request.stage == Request::Stage::before_queue) return enqueue(ctx, slot);
   if (request.stage == Request::Stage::before_response) return respond(ctx, slot);
+  if (request.stage == Request::Stage::undoing)
+    return answer(ctx, slot, outcome == CallsOutcome::refused ? AnswerStatus::conflict : AnswerStatus::failed);
   request.has_failed = outcome != CallsOutcome::done;
   if (store_ && request.is_committed)
     return answer(ctx, slot, request.has_failed ? AnswerStatus::failed : AnswerStatus::ok);
@@ -401,6 +404,7 @@ void Service::answer_what_is_durable(Context& ctx) {
   while (!unanswered_.empty() && may_be_told(unanswered_.front().write)) {
     const Unanswered next = unanswered_.front();
     unanswered_.pop_front();
+    if (next.status == AnswerStatus::ok) steps_.end_saga(ctx, next.slot, CallsOutcome::done);
     if (next.status != AnswerStatus::ok || !call_after_commit(ctx, next.slot)) answer(ctx, next.slot, next.status);
   }
 }
@@ -450,6 +454,11 @@ void Service::apply_effect(Context& ctx, Request& request) {
 
 void Service::answer(Context& ctx, std::uint32_t slot, AnswerStatus status) {
   Request& request = requests_[slot];
+  if (store_) {
+    request.stage = Request::Stage::undoing;
+    const CallsOutcome failure = status == AnswerStatus::conflict ? CallsOutcome::refused : CallsOutcome::failed;
+    if (steps_.end_saga(ctx, slot, status == AnswerStatus::ok ? CallsOutcome::done : failure)) return;
+  }
   request.result.status = status;
   if (request.announced != kNoHandler)
     journal(ctx).handler_ended(ctx.self(), std::exchange(request.announced, kNoHandler), status == AnswerStatus::ok);

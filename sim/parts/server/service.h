@@ -77,7 +77,7 @@ class Service : public Node, private StepOwner {
  protected:
   // A request that is not answered yet.
   struct Request {
-    enum class Stage : std::uint8_t { handling, before_queue, before_response };
+    enum class Stage : std::uint8_t { handling, before_queue, undoing, before_response };
 
     NodeId from = kNoNode;
     ReturnAddress to;

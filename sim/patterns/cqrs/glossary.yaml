@@ -127,7 +127,7 @@
   definition: >-
     The log position that a projection, connector or subscription has saved, and from which it resumes after a restart.
   related: [checkpointing, tracking token, resume token]
-  see: [read-model.projection.commit, relay.save_every]
+  see: [read-model.projection.commit, relay.commit_every]
 - term: projection rebuild
   definition: >-
     Creating a view again by replaying all changes, usually after a schema change or bug fix.
@@ -266,7 +266,7 @@
   type: product-setting
   definition: >-
     Kafka Connect: the interval at which a connector's source position is saved.
-  see: [relay.save_every]
+  see: [relay.commit_every]
 - term: max.batch.size
   type: product-setting
   definition: >-

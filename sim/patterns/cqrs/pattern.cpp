@@ -17,6 +17,7 @@
 #include "parts/pubsub/kafka/broker_messages.h"
 #include "parts/pubsub/mqtt/mqtt_messages.h"
 #include "parts/database/database_kind.h"
+#include "parts/data/outbox.h"
 #include "parts/election/elected_node.h"
 #include "parts/protocol/health_probe.h"
 
@@ -64,7 +65,7 @@ constexpr FollowedProduct kReadModelFollows[] = {
 
 const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
-      {.name = "read-model",
+      with_election({.name = "read-model",
        .pattern = "cqrs",
        .help = "Answers queries from its own copy of the data, called a view. It updates the view asynchronously with "
                "changes from a store or a topic",
@@ -72,7 +73,7 @@ const std::vector<NodeKind>& kinds() {
        .uses = {.service_time = true, .disk = true, .wall_clock = true},
        .fields = ReadModel::fields(),
        .events = ReadModel::events(),
-       .messages = with_adapter_messages<ServiceCall, ServiceAnswer, HealthReport>(),
+       .messages = with_adapter_messages<ServiceCall, ServiceAnswer, HealthReport, ViewLeads>(),
        .make = ReadModel::make,
        .make_checkers = view_checkers,
        .contradiction = ReadModel::contradiction,
@@ -84,7 +85,7 @@ const std::vector<NodeKind>& kinds() {
            ConsumerRole{.effect = ConsumerRole::Effect::view,
                         .shares_work = [](const ParameterValues& values) { return values.boolean("partitioned"); }},
        .orders = ReadModel::orders(),
-       .main_settings = {"subscribes_to", "projection.time", "projection.commit", "projection.gaps",
+       .main_settings = {"subscribes_to", "projection.service_time", "projection.commit", "projection.gaps",
                          "projection.repeated"},
        .follows = kReadModelFollows,
        .count = against(harms::kStalls, "<count*2>"),
@@ -96,7 +97,7 @@ const std::vector<NodeKind>& kinds() {
                       {"projection.gap_timeout", "projection.gaps: wait|remember"},
                       {"projection.gap_clock", "projection.gaps: remember"},
                       {"projection.gap_clock", "projection.gap_timeout"},
-                      {"projection.on_failure", "projection.poison_key"}},
+                      {"projection.on_failure", "projection.poison_key or projection.poison_rate"}},
        .risks = {{LossCause::discarded, 10, "", "projection.on_failure", "skip", "skipped",
                   "skips a change that it cannot apply"},
                  {LossCause::discarded, 10, "", "projection.repeated", "ignored", "ignored",
@@ -107,7 +108,7 @@ const std::vector<NodeKind>& kinds() {
                  {LossCause::passed, 30, "", "projection.gap_timeout", "", "skipped",
                   "stops waiting for a gap in the log"},
                  {LossCause::gone, 180, Risk::kCrash, "projection.commit", "before-view", "skipped",
-                  "saves its position before its view", true}}},
+                  "saves its position before its view", true}}}),
       with_election(
           {.name = "relay",
            .pattern = "cqrs",
@@ -125,12 +126,12 @@ const std::vector<NodeKind>& kinds() {
                ConsumerRole{
                    .effect = ConsumerRole::Effect::relay,
                    .shares_work = [](const ParameterValues& values) { return values.word("shares") != "nothing"; }},
-           .main_settings = {"subscribes_to", "publishes_to", "reads", "shares", "poll", "save_every"},
+           .main_settings = {"subscribes_to", "publishes_to", "reads", "shares", "poll", "commit_every"},
            .follows = kRelayFollows,
            .count = against(harms::kBacklog, "<count*2>"),
            .conditions = {{"poll lock", "reads: auto|outbox"},
                           {"lock", "shares: messages"},
-                          {"save_every confirm_every confirms on_missing_offset on_lost_position",
+                          {"commit_every confirm_every confirms on_missing_offset on_lost_position",
                            "reads: auto|capture"}},
            .risks = {{LossCause::passed, 50, Risk::kCrash, "on_missing_offset", "latest", "skipped",
                       "continues with the newest message when it has no valid position"},

@@ -5,12 +5,10 @@
 #include <utility>
 
 #include "base/core/log_compaction.h"
-#include "parts/calls/spans.h"
 #include "parts/data/change_log.h"
 #include "parts/data/journal.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/kit/node_kind.h"
-#include "parts/protocol/stretched.h"
 
 namespace orrery {
 
@@ -83,7 +81,10 @@ Projector::Projector(Rules rules, std::int32_t number, const GroupSpec& source, 
                                              .wait = kNewsWait,
                                              .number = number,
                                              .holes = rules_.holes},
-                                            *this)) {}
+                                            *this)),
+      loop_({.failure = rules_.failure, .timer = kProjecting, .draws = kProjectionDraws}, *this) {
+  loop_.use(this);
+}
 
 void Projector::start(Context& ctx) {
   const FeedHoles holes = recover(ctx);
@@ -123,12 +124,24 @@ void Projector::on_events(Context& ctx, const EventBatch& batch) {
   behind_ += behind_in(partition);
   if (!batch.events->empty() || batch.next != batch.from) waiting_.push_back(batch);
   waiting_events_ += std::ssize(*batch.events);
-  take_next(ctx);
+  go_on(ctx);
+}
+
+void Projector::go_on(Context& ctx) {
+  if (step_ == Step::idle && !waiting_.empty() && !ctx.is_stopping()) begin_batch(ctx);
+  loop_.take_work(ctx);
+  if (step_ != Step::working || applied_slots_.size() < batch_.entries.size()) return;
+  step_ = Step::writing_first;
+  if (rules_.checkpoint == Checkpoint::before_view) {
+    write_position(ctx);
+  } else {
+    write_view(ctx);
+  }
+  sync_ = ctx.storage().sync();
 }
 
 // Batches are applied in the order in which the reader gave them, which keeps the order of a key across partitions.
-void Projector::take_next(Context& ctx) {
-  if (step_ != Step::idle || waiting_.empty() || ctx.is_stopping()) return;
+void Projector::begin_batch(Context& ctx) {
   batch_ = {.next = positions_, .clock = ctx.clock(), .wall_clock = ctx.wall_clock()};
   std::vector<Entry>& entries = batch_.entries;
   for (; !waiting_.empty(); waiting_.pop_front()) {
@@ -141,43 +154,36 @@ void Projector::take_next(Context& ctx) {
       batch_.places.insert(batch_.places.end(), next.places.begin(), next.places.end());
     position_in(batch_.next, next.partition) = next.next;
   }
-  Duration time;
-  for (std::size_t i = 0; i < entries.size(); ++i) time += rules_.time.sample_duration(ctx.random(kProjectionDraws));
-  for (Entry& entry : entries) spans::begin_processing(ctx, entry.event);
   step_ = Step::working;
-  timer_ = ctx.set_work_timer(kProjecting, stretched(time, ctx.service_slowness()));
+}
+
+std::optional<WorkQueue::Taken> Projector::take(Context&) {
+  if (step_ != Step::working || applied_slots_.size() == batch_.entries.size()) return {};
+  return Taken{applied_slots_.size(), batch_.entries[applied_slots_.size()].event};
 }
 
 bool Projector::on_timer(Context& ctx, TimerId timer) {
-  if (timer != timer_) return reader_->on_timer(ctx, timer);
-  if (!survives_poison(ctx)) return true;
-  step_ = Step::writing_first;
-  if (rules_.checkpoint == Checkpoint::before_view) {
-    write_position(ctx);
-  } else {
-    write_view(ctx);
-  }
-  sync_ = ctx.storage().sync();
+  if (!loop_.on_timer(ctx, timer)) return reader_->on_timer(ctx, timer);
+  go_on(ctx);
   return true;
 }
 
-bool Projector::survives_poison(Context& ctx) {
-  const auto is_poison = [&](const Entry& entry) { return entry.event.key == rules_.poison; };
-  if (!rules_.poison || std::ranges::none_of(batch_.entries, is_poison)) return true;
-  for (Entry& entry : batch_.entries)
-    if (is_poison(entry)) {
-      ctx.record(kNotShown, entry.source, entry.event.key, entry.event.version);
-      spans::end_processing(ctx, entry.event, Span::End::failed);
-    }
-  const auto [action, backoff] = attempts_.add(ctx, rules_.failure);
-  if (action == FailurePolicy::Action::retry) timer_ = ctx.set_timer(kProjecting, backoff);
-  if (action == FailurePolicy::Action::block || action == FailurePolicy::Action::crash) step_ = Step::blocked;
-  if (action != FailurePolicy::Action::skip) return false;
-  attempts_ = {};
-  for (const Entry& entry : batch_.entries)
-    if (is_poison(entry)) journal(ctx).handled(ctx.self(), entry.event, Handling::discarded);
-  std::erase_if(batch_.entries, is_poison);
-  return true;
+void Projector::apply(Context& ctx, Slot slot) {
+  applied_slots_.push_back(slot);
+  loop_.pend(ctx, slot);
+}
+
+void Projector::on_failed(Context& ctx, Receipt receipt, const Failure& failure) {
+  const Entry& entry = batch_.entries[receipt];
+  ctx.record(kNotShown, entry.source, entry.event.key, entry.event.version);
+  is_failing_ = failure.action != FailurePolicy::Action::skip;
+}
+
+void Projector::finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) {
+  if (verdict == Verdict::block) step_ = Step::blocked;
+  if (verdict != Verdict::skip) return;
+  journal(ctx).handled(ctx.self(), event, Handling::discarded);
+  batch_.entries.erase(batch_.entries.begin() + static_cast<std::ptrdiff_t>(receipt));
 }
 
 void Projector::write_view(Context& ctx) {
@@ -206,7 +212,7 @@ void Projector::on_synced(Context& ctx, SyncId sync) {
     if (ctx.storage().length(log_) % kBatchesPerHold == 0 && rules_.holes.at != FeedHoles::Rule::At::remember)
       hold_feed(ctx, source_, positions_);
     step_ = Step::idle;
-    return take_next(ctx);
+    return go_on(ctx);
   }
   if (has_view) {
     write_position(ctx);
@@ -227,7 +233,7 @@ void Projector::compact(Storage& storage) const {
 
 void Projector::show_batch(Context& ctx) {
   compact(ctx.storage());
-  for (Entry& entry : batch_.entries) {
+  for (const Entry& entry : batch_.entries) {
     const StoredEvent& event = entry.event;
     const std::int64_t count = evolve(event);
     // A later version replaces a value that the view ignores, but not an increment.
@@ -238,8 +244,9 @@ void Projector::show_batch(Context& ctx) {
       ctx.record(kSuperseded, event.origin.client, event.origin.operation, event.key, is_dropped ? 1 : 0);
     const Handling shown = count > 0 && is_served_ ? Handling::processed : Handling::recognised;
     journal(ctx).handled(ctx.self(), event, is_dropped ? Handling::discarded : shown);
-    spans::end_processing(ctx, entry.event, Span::End::ok);
   }
+  for (const Slot slot : applied_slots_) loop_.finish(ctx, slot, Verdict::applied);
+  applied_slots_.clear();
   positions_ = batch_.next;
   behind_ = 0;
   for (std::size_t partition = 0; partition < ends_.size(); ++partition) behind_ += behind_in(partition);
@@ -273,7 +280,7 @@ std::int64_t Projector::behind_in(std::size_t partition) const {
 }
 
 void Projector::stop(Context& ctx) {
-  ctx.cancel_timer(timer_);
+  loop_.drop_recallable(ctx);
   erase_view(ctx.storage(), log_, cell_);
 }
 
@@ -293,7 +300,7 @@ void Projector::audit(Context& ctx, Audit& audit) const {
   if (const std::size_t length = ctx.storage().length(log_); !audit.is_running() && length > ctx.storage().first(log_))
     for (const Entry& entry : ctx.storage().entry<Batch>(log_, length - 1).entries) audit.offers_to(self, entry.event);
   // Behind a change that it can never apply, only what the source keeps can still arrive.
-  if (attempts_.count() > 0 && rules_.failure.exhausted != FailurePolicy::Action::skip) return;
+  if (is_failing_ && rules_.failure.exhausted != FailurePolicy::Action::skip) return;
   if (step_ != Step::idle)
     for (const Entry& entry : batch_.entries) audit.offers_to(self, entry.event);
   for (const EventBatch& batch : waiting_)

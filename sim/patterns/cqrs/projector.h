@@ -1,4 +1,5 @@
-// A projector applies the events of a source in batches. It keeps the view, and a position for each partition, on disk.
+// A projector is the queue and the effect of a read model's ConsumerLoop. It gives out the events of a source in
+// batches, and writes each batch to its view. It keeps the view, and a position for each partition, on disk.
 //
 // The view and the position are two things to write, and a crash may come between them:
 //   with-view     both in one write: each change is in the view once
@@ -15,10 +16,10 @@
 
 #include "base/core/distribution.h"
 #include "base/core/flat_table.h"
+#include "parts/consumer/consumer_loop.h"
 #include "parts/data/journal.h"
 #include "parts/events/aggregate.h"
 #include "parts/events/event_reader.h"
-#include "parts/events/failure_policy.h"
 #include "parts/kit/client_records.h"
 
 namespace orrery {
@@ -42,7 +43,7 @@ class View {
   std::vector<std::pair<const EventDomain*, std::unique_ptr<Aggregate>>> domains_;  // each with all its entities
 };
 
-class Projector final : private EventSink {
+class Projector final : private EventSink, private WorkQueue, private ConsumerLoop::Effect {
  public:
   enum class Checkpoint : std::uint8_t { with_view, after_view, before_view };
   struct Rules {
@@ -54,7 +55,6 @@ class Projector final : private EventSink {
     bool ignores_repeated = false;            // changes that it has already applied
     bool merges_histories = false;            // versions then do not identify changes
     bool records_messages = false;            // as message_carried
-    std::optional<std::int64_t> poison = {};  // the entity whose changes it can never show
     FailurePolicy failure = {};
   };
 
@@ -106,13 +106,18 @@ class Projector final : private EventSink {
     FlatTable<std::int64_t> applied;
   };
   enum class Step : std::uint8_t { idle, working, writing_first, writing_second, blocked };
+  using Slot = ConsumerLoop::Slot;
 
   void on_events(Context& ctx, const EventBatch& batch) override;
   FeedHoles recover(Context& ctx);
   std::int64_t behind_in(std::size_t partition) const;
-  void take_next(Context& ctx);
-  // False if the batch must wait or can never be applied. Removes the events that are skipped.
-  bool survives_poison(Context& ctx);
+  void go_on(Context& ctx);
+  void begin_batch(Context& ctx);
+  std::optional<Taken> take(Context& ctx) override;
+  const Distribution& service_time(const StoredEvent&) const override { return rules_.time; }
+  void apply(Context& ctx, Slot slot) override;
+  void on_failed(Context& ctx, Receipt receipt, const Failure& failure) override;
+  void finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) override;
   void write_view(Context& ctx);
   void write_position(Context& ctx);
   void acknowledge(Context& ctx);
@@ -135,9 +140,10 @@ class Projector final : private EventSink {
   std::deque<EventBatch> waiting_;
   std::int64_t waiting_events_ = 0;
   Batch batch_;  // in progress
-  FailedAttempts attempts_;
+  std::vector<Slot> applied_slots_;  // of the first entries of the batch; the next entry has the worker
+  bool is_failing_ = false;          // at that entry
   Step step_ = Step::idle;
-  TimerId timer_;
+  ConsumerLoop loop_;
   std::optional<SyncId> sync_;
 };
 

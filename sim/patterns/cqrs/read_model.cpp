@@ -1,6 +1,7 @@
 #include "patterns/cqrs/read_model.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include <fmt/format.h>
 
@@ -18,14 +19,15 @@ using namespace cqrs;
 
 namespace {
 constexpr Name kTooLate{"version-too-late"};
-constexpr Name kWhich{"which-view"};
+constexpr Name kWhich{"which-view"}, kLeaderHeartbeat{"heartbeat"};
+constexpr Duration kLeaderHeartbeatEvery = Duration::seconds(1);
 constexpr Bytes kWhichSize = 8;
 
 constexpr Parameter kRows[] = {
     kSubscribesTo,
-    {"projection.time", ParameterType::distribution, "100us", "0ns..1h",
+    {"projection.service_time", ParameterType::distribution, "100us", "0ns..1h",
      "Time that the read model takes to apply one change to its copy of the data",
-     against(harms::kStale | harms::kBacklog, "<projection.time/4>")},
+     against(harms::kStale | harms::kBacklog, "<projection.service_time/4>")},
     {"projection.batch", ParameterType::integer, "100", "1..100000",
      "Maximum number of changes that the read model applies to its copy of the data in one write",
      against(harms::kStale | harms::kBacklog, "<projection.batch*4>")},
@@ -60,6 +62,8 @@ constexpr Parameter kRows[] = {
      against(harms::kRepeats, "ignored", "taken: applies duplicates too|ignored: ignores duplicates by version")},
     {"projection.poison_key", ParameterType::integer, "none", "0..",
      "Key of an entity whose changes always fail to apply (poison events). If unset, no change fails"},
+    {"projection.poison_rate", ParameterType::percent, "0%", "",
+     "Percentage of keys whose changes always fail to apply (poison events)"},
     {"projection.restart_after", ParameterType::duration, "10s", "1ms..24h",
      "Delay before the read model is restarted after it exits because of `projection.on_failure: crash`"},
     {"projection.on_failure", ParameterType::choice, "block", "block|skip|crash",
@@ -121,8 +125,12 @@ const std::vector<std::string_view>& ReadModel::orders() {
 
 std::string ReadModel::contradiction(const ParameterValues& values) {
   const bool sets_backoff = values.duration_range("projection.retry_backoff") != FailurePolicy().backoff;
-  if (!values.has("projection.poison_key") && (values.has("projection.max_attempts") || sets_backoff))
-    return "projection.max_attempts and projection.retry_backoff require projection.poison_key: no other change fails";
+  const bool has_poison = values.has("projection.poison_key") || values.number("projection.poison_rate") > 0;
+  if (!has_poison && (values.has("projection.max_attempts") || sets_backoff))
+    return "projection.max_attempts and projection.retry_backoff require projection.poison_key or "
+ "projection.poison_rate: no other change fails";
+  if (values.has("election") && values.boolean("partitioned"))
+    return "partitioned cannot be combined with election: the leader answers the queries of all keys";
   if (values.word("projection.on_failure") != "crash" &&
       values.duration("projection.restart_after") != FailurePolicy().restart_after)
     return "projection.restart_after requires projection.on_failure: crash";
@@ -151,13 +159,14 @@ Projector::Rules ReadModel::rules(Context& ctx) const {
                      : checkpoint == "after-view" ? Checkpoint::after_view
                                                   : Checkpoint::before_view;
   rules.batch = values().integer("projection.batch");
-  rules.time = values().distribution("projection.time");
+  rules.time = values().distribution("projection.service_time");
   rules.ignores_repeated = values().word("projection.repeated") == "ignored";
-  if (values().has("projection.poison_key")) rules.poison = values().integer("projection.poison_key");
   const FailurePolicy::Action action = FailurePolicy::action_of(values().word("projection.on_failure"));
   rules.failure = {action == FailurePolicy::Action::block ? 0 : 1, values().duration_range("projection.retry_backoff"),
                    action, values().duration("projection.restart_after")};
   if (values().has("projection.max_attempts")) rules.failure.attempts_max = values().integer("projection.max_attempts");
+  if (values().has("projection.poison_key")) rules.failure.poison_key = values().integer("projection.poison_key");
+  rules.failure.poison_rate = values().number("projection.poison_rate");
   using At = FeedHoles::Rule::At;
   const std::string& holes = values().word("projection.gaps");
   rules.holes.at = holes == "wait" ? At::wait : holes == "skip" ? At::skip : At::remember;
@@ -195,8 +204,11 @@ void ReadModel::on_start(Context& ctx) {
 }
 
 void ReadModel::on_message(Context& ctx, const Envelope& envelope) {
-  if (!served_->on_message(ctx, envelope) && !(rebuilt_ && rebuilt_->on_message(ctx, envelope)))
+  if (const auto* leads = envelope.as<ViewLeads>()) {
+    if (leads->token >= leader_token_) std::tie(leader_, leader_token_) = std::pair(envelope.from(), leads->token);
+  } else if (!served_->on_message(ctx, envelope) && !(rebuilt_ && rebuilt_->on_message(ctx, envelope))) {
     Service::on_message(ctx, envelope);
+  }
   settle(ctx);
 }
 
@@ -207,10 +219,19 @@ void ReadModel::on_timer(Context& ctx, TimerId timer) {
     const std::uint32_t slot = late->slot;
     waiting_.erase(late);
     answer_too_old(ctx, slot);
+  } else if (timer == heartbeat_) {
+    announce_leadership(ctx);
   } else if (!served_->on_timer(ctx, timer) && !(rebuilt_ && rebuilt_->on_timer(ctx, timer))) {
     Service::on_timer(ctx, timer);
   }
   settle(ctx);
+}
+
+void ReadModel::announce_leadership(Context& ctx) {
+  if (token() == 0) return;
+  for (const NodeId peer : ctx.peers())
+    if (peer != ctx.self()) ctx.send(peer, ViewLeads{token()});
+  ctx.reset_timer(heartbeat_, kLeaderHeartbeat, kLeaderHeartbeatEvery);
 }
 
 void ReadModel::on_synced(Context& ctx, SyncId sync) {
@@ -267,6 +288,10 @@ void ReadModel::settle(Context& ctx) {
 void ReadModel::serve(Context& ctx, std::uint32_t slot) {
   Request& asked = request(slot);
   if (asked.operation.what != client_history::kGet) return answer(ctx, slot, AnswerStatus::rejected);
+  if (!is_active()) {
+    asked.result.redirect.node = leader_;
+    return answer(ctx, slot, AnswerStatus::redirected);
+  }
   if (const KeyShare keys = rules_.keys; !keys.has(asked.operation.key)) {
     const auto owner = static_cast<std::size_t>(KeyShare::group_of(asked.operation.key, keys.groups));
     asked.result.redirect.node = ctx.peers()[owner];

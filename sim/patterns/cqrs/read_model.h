@@ -4,17 +4,28 @@
 // A query that asks for a version that the view does not have yet waits as long as the query says, and is then answered
 // `conflict` with the version that there is. An operator can have the view built anew: that goes on beside the queries,
 // and the new view takes over when it has caught up.
+//
+// With an election, every instance keeps its view current, and redirects queries to the leader.
 #pragma once
 
 #include <memory>
 #include <vector>
 
+#include "parts/election/leader_task.h"
 #include "parts/server/service.h"
 #include "patterns/cqrs/projector.h"
 
 namespace orrery {
 
-class ReadModel : public Service {
+// The leader of an elected read model tells the other instances where to redirect queries.
+struct ViewLeads {
+  static constexpr Name name{"ViewLeads"};
+  static constexpr MessageLook look = MessageLook::keep_alive;
+  std::int64_t token = 0;
+  void describe(Description& out) const { out.add("token", token); }
+};
+
+class ReadModel : public Service, public LeaderTask {
  public:
   static const Parameters& parameters();
   static const std::vector<Field>& fields();
@@ -33,6 +44,7 @@ class ReadModel : public Service {
   void on_synced(Context& ctx, SyncId sync) override;
   void on_order(Context& ctx, const Order& order) override;
   void on_reset(Context& ctx, NodeId peer) override;
+  void on_leadership_changed(Context& ctx) override { announce_leadership(ctx); }
   bool has_drained() const override;
   bool audit(Context& ctx, Audit& audit) override;
 
@@ -59,6 +71,7 @@ class ReadModel : public Service {
   std::unique_ptr<Projector> make_projector(std::int32_t number) const;
   // The view has moved on: whoever waited for that is answered, and a view that was built anew may take over.
   void settle(Context& ctx);
+  void announce_leadership(Context& ctx);
   bool try_serve(Context& ctx, std::uint32_t slot);
   void answer_too_old(Context& ctx, std::uint32_t slot);
 
@@ -68,6 +81,9 @@ class ReadModel : public Service {
   std::unique_ptr<Projector> served_;
   std::unique_ptr<Projector> rebuilt_;  // while one is
   std::vector<Waiting> waiting_;
+  NodeId leader_ = kNoNode;  // the latest other instance that has announced its leadership
+  std::int64_t leader_token_ = 0;
+  TimerId heartbeat_;
 };
 
 }  // namespace orrery

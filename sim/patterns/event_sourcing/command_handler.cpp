@@ -8,6 +8,7 @@
 #include "parts/data/journal.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/kit/client_records.h"
+#include "parts/protocol/bulk_rows.h"
 #include "parts/protocol/service_events.h"
 #include "parts/protocol/stretched.h"
 #include "parts/protocol/timer_key.h"
@@ -20,6 +21,9 @@ using namespace event_sourcing;
 namespace {
 
 constexpr Name kSchemaCell{"schema"};
+
+// A migration's request that the handler passes to its store. It is no command.
+bool is_for_store(const Operation& operation) { return operation.what == kRaise || operation.what == kBulkInsert; }
 
 }  // namespace
 
@@ -133,13 +137,15 @@ void CommandHandler::on_order(Context& ctx, const Order& order) {
 }
 
 void CommandHandler::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
-  if (std::ranges::count(domain_.operations, call.operation.what) == 0) {
+  if (std::ranges::count(domain_.operations, call.operation.what) == 0 && !is_for_store(call.operation)) {
     spans::record_reason(ctx, service::kErrorAnswered, from, call.origin);
     return server_.respond(ctx, from, {call.from, AnswerStatus::failed});
   }
   Command& command = commands_[++last_];
   command.from = from;
   command.call = call;
+  if (is_for_store(call.operation))
+    return call_store(ctx, last_, call.operation.what == kRaise ? RaiseFence::name : ImportRows::name);
   if (!names_effects_) {
     command.call.idempotency_key = idempotency_key(call.idempotency_key, last_);
     ctx.record(kEventIdsGenerated, from, call.origin.operation, command.call.idempotency_key, call.idempotency_key);
@@ -180,13 +186,19 @@ void CommandHandler::call_store(Context& ctx, std::int64_t number, Name request)
 void CommandHandler::send_try(Context& ctx, NodeId store, const ServiceCall& call) {
   const Command& command = commands_.at(call.operation.value);
   const std::int64_t key = call.operation.key;
-  if (!command.is_writing)
-    ctx.send(store, LoadStream{call.from, key, schema_});
+  const Operation& asked = command.call.operation;
+  const Fence fence = asked.body.holds<Fence>() ? *asked.body.as<Fence>() : Fence();
+  if (asked.what == kRaise)
+    ctx.send(store, RaiseFence{call.from, {key, asked.value}});
+  else if (asked.what == kBulkInsert)
+    ctx.send(store, ImportRows{call.from, inserted_bytes(asked)});
+  else if (!command.is_writing)
+    ctx.send(store, LoadStream{call.from, key, schema_, fence});
   else if (command.decision.events.empty())
     ctx.send(store, AwaitHandlers{call.from, key, command.entity->version()});
   else
     ctx.send(store, AppendEvents{call.from, key, expects_version_ ? command.entity->version() : kAnyVersion,
-                                 command.decision.events, waits_for_handlers_});
+                                 command.decision.events, waits_for_handlers_, fence});
 }
 
 void CommandHandler::on_response(Context& ctx, const Envelope& response, ReturnAddress to, AnswerStatus status) {
@@ -203,6 +215,10 @@ void CommandHandler::on_call_end(Context& ctx, std::uint64_t ticket, const CallE
   if (!end.is_ok && !end.is_conflict())
     return answer(ctx, number, AnswerStatus::failed,
                   command.is_writing && (end.may_have_effect || command.decision.is_known));
+  if (is_for_store(command.call.operation)) {
+    const EventLog::Appended& done = response_->as<EventsAppended>()->appended;
+    return answer(ctx, number, {AnswerStatus::ok, done.position, done.version});
+  }
   if (!command.is_writing) return on_loaded(ctx, number, *response_->as<StreamLoaded>());
   const EventsAppended& reply = *response_->as<EventsAppended>();
   if (end.may_have_effect && reply.may_be_repeated) command.may_have_effect = true;
@@ -212,6 +228,7 @@ void CommandHandler::on_call_end(Context& ctx, std::uint64_t ticket, const CallE
 void CommandHandler::on_loaded(Context& ctx, std::int64_t number, const StreamLoaded& loaded) {
   Command& command = commands_.at(number);
   const std::int64_t key = command.call.operation.key;
+  if (loaded.is_fenced) return answer(ctx, number, AnswerStatus::rejected);
   ctx.record(kAggregateLoaded, store_, static_cast<std::int64_t>(loaded.events.size()),
              (ctx.clock() - command.asked).nanoseconds(), key);
   if (loaded.is_buried || !loaded.is_complete) cache_.erase(key);
@@ -250,6 +267,7 @@ void CommandHandler::on_decided(Context& ctx, std::int64_t number) {
 void CommandHandler::on_appended(Context& ctx, std::int64_t number, const EventsAppended& reply) {
   Command& command = commands_.at(number);
   if (command.decision.events.empty()) return answer(ctx, number, command.decision.result);
+  if (reply.is_fenced) return answer(ctx, number, command.may_have_effect ? AnswerStatus::failed : AnswerStatus::rejected);
   const EventLog::Appended& appended = reply.appended;
   if (reply.is_stored()) {
     command.decision.result.version = appended.version;
@@ -294,6 +312,7 @@ void CommandHandler::answer(Context& ctx, std::int64_t number, Result result, bo
   const auto ended = commands_.extract(number);
   const Command& command = ended.mapped();
   const ServiceCall& call = command.call;
+  if (is_for_store(call.operation)) return server_.respond(ctx, command.from, {call.from, result});
   // A direct client's own history already holds the acknowledgement.
   const bool is_direct = command.from == call.origin.client && call.origin.answered_to != kRedeliverable;
   if (result.status == AnswerStatus::ok && call.operation.what != client_history::kGet && !is_direct)

@@ -30,7 +30,7 @@ ConservedMoney::Parties ConservedMoney::parties_in(const SystemGraph& system) {
   for (const GroupSpec& group : system.groups()) {
     const auto join = [&](std::set<NodeId>& party) { party.insert(group.nodes.begin(), group.nodes.end()); };
     if (has_event_log(*group.kind)) join(parties.stores);
-    if (group.values.calls().empty() || group.linked(LinkType::reads) == nullptr) continue;
+    if (group.values.calls().empty() || !group.kind->consumer) continue;
     if (group.kind->name != "event-handler") {
       join(parties.unlinked);
       continue;

@@ -47,9 +47,8 @@ const Parameters EventHandler::parameters{
      "Do not repeat an event's side effect, such as sending an email, when the event is delivered to this handler "
      "again. A crash makes the handler forget which events it has processed",
      against(harms::kRepeats, "true")},
-    {"poison_key", ParameterType::integer, "none", "0..",
-     "Key of an entity, such as an account, whose events always fail in this handler (poison events). If unset, no "
-     "event fails"},
+    FailurePolicy::kPoisonKey,
+    FailurePolicy::kPoisonRate,
     {"poison_time", ParameterType::duration, "none", "0ns..24h",
      "Time that the handler spends on each attempt at a poison event (an event that always fails). If unset, "
      "service_time applies"},

@@ -39,7 +39,7 @@ EventLog::Appended EventLog::append(std::int64_t key, std::int64_t expected, Bat
   Lineage lineage = stream.lineage;
   for (StoredEvent& event : events) {
     event.version = ++next;
-    event.lineage = lineage = next_lineage(lineage, event.origin.operation);
+    event.lineage = lineage = event.lineage != 0 ? event.lineage : next_lineage(lineage, event.origin.operation);
   }
   restore(std::make_shared<const Batch>(std::move(events)));
   return {Verdict::appended, next, end() - 1};

@@ -50,7 +50,8 @@ class EventLog {
   // them always.
   explicit EventLog(std::size_t ids_kept = 1'000'000) : ids_kept_(ids_kept) {}
 
-  // An event is known again by its effect and its place in the append. The log gives the events their versions.
+  // An event is known again by its effect and its place in the append. The log gives the events their versions, and
+  // a lineage unless they are copies that have one.
   Appended append(std::int64_t key, std::int64_t expected, Batch events);
   // What was appended last, for a disk; restore() takes it back, in the same order.
   const std::shared_ptr<const Batch>& latest() const { return latest_; }

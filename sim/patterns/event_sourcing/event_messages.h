@@ -9,6 +9,7 @@
 #include "parts/data/delivery.h"
 #include "parts/events/aggregate.h"
 #include "parts/kit/store_operations.h"
+#include "parts/protocol/fence.h"
 #include "parts/protocol/service_call.h"
 #include "patterns/event_sourcing/event_log.h"
 
@@ -23,6 +24,7 @@ struct LoadStream {
   ReturnAddress ticket;
   std::int64_t key = 0;
   std::int64_t schema = 1;
+  Fence fence = {};
   void describe(Description& out) const { out.add("stream", key); }
   TcpConnectionId connection_id() const { return ticket.connection; }
 };
@@ -34,6 +36,7 @@ struct StreamLoaded {
   std::vector<StoredEvent> events;
   bool is_complete = true;  // false: events between the snapshot, or the beginning, and the first of these are gone
   bool is_buried = false;   // nobody writes to it any more
+  bool is_fenced = false;   // the request had an outdated fence, so nothing was read
   void describe(Description& out) const {
     if (snapshot != nullptr) out.add("snapshot", snapshot->version);
     out.add("events", static_cast<std::int64_t>(events.size()));
@@ -53,6 +56,7 @@ struct AppendEvents {
   std::int64_t expected = kAnyVersion;
   std::vector<StoredEvent> events;
   bool waits_for_handlers = false;  // answered when every group of event handlers is through with them
+  Fence fence = {};
   void describe(Description& out) const {
     out.add("stream", key);
     if (expected != kAnyVersion) out.add("expected", expected);
@@ -82,11 +86,31 @@ struct EventsAppended {
   bool is_duplicate = false;  // the events were there already, from another operation
   // Of a conflict: the event after the expected version is deleted, so a repeated append cannot be recognised.
   bool may_be_repeated = false;
+  bool is_fenced = false;  // of a conflict: the request had an outdated fence
   bool is_stored() const { return appended.verdict <= EventLog::Verdict::repeated; }
   void describe(Description& out) const {
     out.add("appended", is_stored());
     out.add("version", appended.version);
   }
+  TcpConnectionId connection_id() const { return ticket.connection; }
+};
+
+// From now on the store refuses requests with an earlier epoch. It responds with EventsAppended, whose version is its
+// latest epoch, and whose position is the end of its feed. A fence is no event, so handlers never see it.
+struct RaiseFence {
+  static constexpr Name name{"RaiseFence"};
+  ReturnAddress ticket;
+  Fence fence;
+  void describe(Description& out) const { out.add("epoch", fence.epoch); }
+  TcpConnectionId connection_id() const { return ticket.connection; }
+};
+// A batch of a backfill (parts/protocol/bulk_rows.h). The store responds with EventsAppended.
+struct ImportRows {
+  static constexpr Name name{"ImportRows"};
+  ReturnAddress ticket;
+  Bytes size = 0;
+  void describe(Description& out) const { out.add("bytes", size); }
+  Bytes wire_size() const { return kMessageSize + size; }
   TcpConnectionId connection_id() const { return ticket.connection; }
 };
 

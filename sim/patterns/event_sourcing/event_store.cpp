@@ -21,6 +21,7 @@ using namespace event_sourcing;
 namespace {
 
 constexpr Name kLogCell{"stream-events"}, kSnapshotCell{"snapshots"}, kCutCell{"stream-cuts"};
+constexpr Name kFencesCell{"fences"}, kImportedCell{"imported-rows"};
 constexpr Bytes kCutSize = 24;
 
 struct KeptSnapshot {
@@ -100,7 +101,8 @@ void EventStore::on_restart(Context& ctx) {
   for (std::size_t n = disk.first(kCutCell); n < disk.length(kCutCell); ++n)
     carry_out(ctx, disk.entry<Cut>(kCutCell, n));
   outbox_.recall(ctx);
-  show_to_followers(ctx, syncing_to_ = log_.end());
+  if (const auto* fences = disk.read<decltype(fences_)>(kFencesCell)) fences_ = *fences;
+  feed_.grow_to(ctx, feed_end(syncing_to_ = log_.end()));
   ctx.expose(kLogEnd, log_.end());
 }
 
@@ -110,6 +112,8 @@ void EventStore::on_message(Context& ctx, const Envelope& envelope) {
   match(
       envelope, [&](const AppendEvents& append) { on_append(ctx, from, append); },
       [&](const AwaitHandlers& await) { on_await(ctx, from, await); },
+      [&](const RaiseFence& raise) { on_raise(ctx, from, raise); },
+      [&](const ImportRows& rows) { on_import(ctx, from, rows); },
       [&](const LoadStream& load) { on_load(ctx, from, load); },
       [&](const KeepSnapshot& keep) { on_snapshot(ctx, from, keep); },
       [&](const Fetch& fetch) { feed_.on_fetch(ctx, from, fetch); },
@@ -193,6 +197,8 @@ void EventStore::go_on(Context& ctx, Subscription& subscription) {
 }
 
 void EventStore::on_append(Context& ctx, NodeId from, const AppendEvents& append) {
+  if (is_outdated(append.fence))
+    return ctx.send(from, EventsAppended{.ticket = append.ticket, .appended = {EventLog::Verdict::conflict}, .may_be_repeated = true, .is_fenced = true});
   EventsAppended answer{append.ticket, log_.append(append.key, append.expected, append.events)};
   switch (answer.appended.verdict) {
     case EventLog::Verdict::conflict:
@@ -219,8 +225,26 @@ void EventStore::on_append(Context& ctx, NodeId from, const AppendEvents& append
       ctx.expose(kLogEnd, log_.end());
     }
   }
-  if (disk_.is_durable(disk_.latest())) return answer_append(ctx, from, answer, append.waits_for_handlers);
-  unsynced_.push_back({disk_.latest(), from, answer, append.waits_for_handlers});
+  answer_when_durable(ctx, from, answer, append.waits_for_handlers);
+}
+
+void EventStore::on_raise(Context& ctx, NodeId from, const RaiseFence& raise) {
+  std::int64_t& epoch = fences_[raise.fence.entity];
+  epoch = std::max(epoch, raise.fence.epoch);
+  ctx.storage().write(kFencesCell, fences_, kMessageSize);
+  disk_.wrote();
+  answer_when_durable(ctx, from, {raise.ticket, {.version = epoch, .position = feed_end(log_.end())}});
+}
+
+void EventStore::on_import(Context& ctx, NodeId from, const ImportRows& rows) {
+  ctx.storage().append(kImportedCell, rows.size, rows.size);
+  disk_.wrote();
+  answer_when_durable(ctx, from, {rows.ticket, {}});
+}
+
+void EventStore::answer_when_durable(Context& ctx, NodeId to, const EventsAppended& answer, bool waits_for_handlers) {
+  if (disk_.is_durable(disk_.latest())) return answer_append(ctx, to, answer, waits_for_handlers);
+  unsynced_.push_back({disk_.latest(), to, answer, waits_for_handlers});
   if (disk_.begin_sync(ctx)) syncing_to_ = log_.end();
 }
 
@@ -302,6 +326,8 @@ void EventStore::read_next(Context& ctx) {
 StreamLoaded EventStore::read(const LoadStream& load) const {
   StreamLoaded loaded;
   loaded.ticket = load.ticket;
+  loaded.is_fenced = is_outdated(load.fence);
+  if (loaded.is_fenced) return loaded;
   std::int64_t from = 1;
   const auto snapshot = snapshots_.find(load.key);
   if (snapshot != snapshots_.end() && snapshot->second->schema == load.schema) {
@@ -349,7 +375,7 @@ void EventStore::carry_out(Context& ctx, const Cut& cut) {
 }
 
 void EventStore::show_up_to(Context& ctx, std::int64_t position) {
-  show_to_followers(ctx, position);
+  feed_.grow_to(ctx, feed_end(position));
   for (auto& [id, subscription] : subscriptions_) subscription.go_on(ctx, log_, position);
   answer_what_is_handled(ctx);
 }

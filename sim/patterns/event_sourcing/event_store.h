@@ -78,6 +78,10 @@ class EventStore : public Node {
   };
 
   void on_append(Context& ctx, NodeId from, const event_sourcing::AppendEvents& append);
+  void on_raise(Context& ctx, NodeId from, const event_sourcing::RaiseFence& raise);
+  void on_import(Context& ctx, NodeId from, const event_sourcing::ImportRows& rows);
+  bool is_outdated(const Fence& fence) const { return fences_.contains(fence.entity) && fences_.at(fence.entity) > fence.epoch; }
+  void answer_when_durable(Context& ctx, NodeId to, const event_sourcing::EventsAppended& answer, bool waits_for_handlers = false);
   void on_await(Context& ctx, NodeId from, const event_sourcing::AwaitHandlers& await);
   bool awaits_subscription(Context& ctx) const;
   void on_load(Context& ctx, NodeId from, const event_sourcing::LoadStream& load);
@@ -88,9 +92,8 @@ class EventStore : public Node {
   void show_up_to(Context& ctx, std::int64_t position);
   // The position after the last event that readers may see.
   std::int64_t end() const { return (feed_.end() + number_step_ - 1) / number_step_; }
-  void show_to_followers(Context& ctx, std::int64_t position) {
-    feed_.grow_to(ctx, position == 0 ? 0 : (position - 1) * number_step_ + 1);
-  }
+  // The end of the feed that has the events before `position`.
+  std::int64_t feed_end(std::int64_t position) const { return position == 0 ? 0 : (position - 1) * number_step_ + 1; }
   void answer_append(Context& ctx, NodeId to, const event_sourcing::EventsAppended& answer, bool waits_for_handlers);
   void answer_what_is_handled(Context& ctx);
   void go_on(Context& ctx, event_sourcing::Subscription& subscription);
@@ -105,6 +108,7 @@ class EventStore : public Node {
   const std::int64_t number_step_;  // from one event to the next, for those who follow by position
   EventLog log_;
   std::map<std::int64_t, std::shared_ptr<const Aggregate::Snapshot>> snapshots_;  // by stream: the newest
+  std::map<std::int64_t, std::int64_t> fences_;  // the latest epoch of each
   SyncedDisk disk_;
   std::int64_t syncing_to_ = 0;  // the position up to which the sync under way covers the log
   std::deque<Unsynced> unsynced_;

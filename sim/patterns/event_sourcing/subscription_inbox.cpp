@@ -54,7 +54,7 @@ class SubscriptionInbox final : public EventInbox {
     handed_ = std::move(waiting_.front());
     waiting_.pop_front();
     is_handling_ = true;
-    return Taken{static_cast<Receipt>(handed_.position), handed_.event};
+    return Taken{.event = handed_.event, .number = handed_.position};
   }
 
   std::optional<std::int64_t> deliveries(Receipt, bool) const override { return handed_.attempt; }

@@ -60,7 +60,7 @@ Preset cloud_pubsub() {
           "",
           "A subscription of Google Cloud Pub/Sub, pulled by the Python client library 2.35 or pushed to an endpoint",
           {{"max_workers", "10", "", "", integer, "1..100000"},
-           {"max_messages", "1000", "", "max_outstanding"},
+           {"max_messages", "1000", "", "max_in_flight"},
            {"max_lease_duration", "60min", "s", "max_lease"},
            {kExtensionMin, "0s", "s", "", duration, "0ms.."},
            {kExtensionMax, "0s", "s", "", duration, "0ms.."},

@@ -122,11 +122,11 @@
     A signal from an overloaded receiver that makes its sender slow down, instead of letting a queue grow without limit.
   synonyms: [back pressure]
   related: [slow consumer]
-  see: [subscriber.max_outstanding, topic.memory]
+  see: [subscriber.max_in_flight, topic.memory]
 - term: flow control
   definition: "A limit on the unacknowledged messages that a receiver holds at one time."
   related: [prefetch, outstanding messages]
-  see: [subscriber.max_outstanding, mqtt-client.receive_maximum]
+  see: [subscriber.max_in_flight, mqtt-client.receive_maximum]
 - term: memory alarm
   definition: "RabbitMQ's response to low memory: it stops reading from publishing connections until memory is freed."
   related: [blocked connection, alarm]
@@ -529,7 +529,7 @@
 - term: max.poll.records
   type: product-setting
   definition: "Kafka: maximum messages returned by one poll."
-  see: [consumer.poll_max]
+  see: [consumer.batch]
 - term: max.poll.interval.ms
   type: product-setting
   definition: "Kafka: maximum time between polls before a consumer leaves its group."
@@ -591,7 +591,7 @@
   type: product-setting
   definition: "Cloud Pub/Sub: the subscriber's flow control limit."
   synonyms: [max_outstanding_messages]
-  see: [subscriber.max_outstanding]
+  see: [subscriber.max_in_flight]
 - term: retain_acked_messages
   type: product-setting
   definition: "Cloud Pub/Sub: whether a seek can replay acknowledged messages."
@@ -610,7 +610,7 @@
   type: product-setting
   definition: "RabbitMQ: maximum unacknowledged messages per consumer."
   related: [basic.qos]
-  see: [subscriber.max_outstanding]
+  see: [subscriber.max_in_flight]
 - term: consumer_timeout
   type: product-setting
   definition: "RabbitMQ: time allowed to acknowledge a delivery."

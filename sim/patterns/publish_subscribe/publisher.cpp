@@ -10,7 +10,6 @@
 #include "parts/clients/workload.h"
 #include "parts/data/journal.h"
 #include "parts/kit/node_kind.h"
-#include "parts/protocol/timer_key.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/kafka/producer_writer.h"
 
@@ -60,8 +59,6 @@ const std::vector<DomainEvent> Publisher::events{client::kRetried, client::kGave
 std::unique_ptr<Node> Publisher::make(const ParameterValues& values) { return std::make_unique<Publisher>(values); }
 
 std::string Publisher::contradiction(const ParameterValues& values) {
-  if (values.form("arrivals").name == "sessions")
-    return "a publisher does not support arrivals: sessions; use open-loop or closed-loop arrivals";
   const bool is_idempotent = !values.has("idempotent") || values.boolean("idempotent");
   if (values.has("retries") && values.integer("retries") == 0 && values.duration("transaction") > Duration())
     return "transaction requires retries above 0";
@@ -88,7 +85,7 @@ std::string Publisher::misfit(const GroupSpec& group) {
 
 Publisher::Publisher(const ParameterValues& values)
     : values_(values),
-      arrivals_(make_arrivals(values.form("arrivals"))),
+      pacer_(values.form("arrivals")),
       transaction_(values.duration("transaction")),
       attributes_(AttributeMix::read(values.word("attributes")).value()) {}
 
@@ -108,10 +105,7 @@ void Publisher::on_start(Context& ctx) {
     writer_->start(ctx);
   }
   serial_ = ctx.clock().nanoseconds();
-  latest_arrival_ = ctx.clock();
-  if (auto* open = std::get_if<OpenLoop>(&arrivals_)) return await_arrival(ctx, *open);
-  const auto& closed = std::get<ClosedLoop>(arrivals_);
-  for (std::int64_t user = 0; user < closed.outstanding; ++user) think(ctx, closed);
+  pacer_.start(ctx);
 }
 
 void Publisher::on_message(Context& ctx, const Envelope& envelope) {
@@ -124,17 +118,12 @@ void Publisher::on_reset(Context& ctx, NodeId peer) {
 
 // It publishes nothing new, and exits when every message has an outcome.
 void Publisher::on_stop(Context& ctx) {
-  ctx.cancel_timer(std::exchange(arrival_, {}));
   if (transaction_over_ != TimerId{}) ctx.reset_timer(transaction_over_, kTransactionOver, Duration());
 }
 
 void Publisher::on_timer(Context& ctx, TimerId timer) {
-  if (timer == arrival_) {
-    const Instant due = latest_arrival_;
-    await_arrival(ctx, std::get<OpenLoop>(arrivals_));
-    publish(ctx, due);
-  } else if (const auto due = thoughts_.take(table_key(timer))) {
-    if (!ctx.is_stopping()) publish(ctx, *due);
+  if (const auto beginning = pacer_.on_timer(ctx, timer)) {
+    publish(ctx, beginning->intended);
   } else if (timer == transaction_over_) {
     transaction_over_ = {};
     commit(ctx);
@@ -143,20 +132,10 @@ void Publisher::on_timer(Context& ctx, TimerId timer) {
   }
 }
 
-// Each message is meant to come one interval after the last was meant to, whenever that was handled.
-void Publisher::await_arrival(Context& ctx, OpenLoop& loop) {
-  latest_arrival_ += loop.next(ctx.random(workload::kArrival), ctx.load());
-  arrival_ = ctx.set_timer(client::kArrival, std::max(Duration(), latest_arrival_ - ctx.clock()));
-}
-
-void Publisher::think(Context& ctx, const ClosedLoop& loop) {
-  const Duration time = loop.next(ctx.random(workload::kThink), ctx.load());
-  thoughts_.set(table_key(ctx.set_timer(client::kThought, time)), ctx.clock() + time);
-}
-
 void Publisher::publish(Context& ctx, Instant intended) {
   StoredEvent message{.what = kPublish, .key = keys_->next(ctx.random(workload::kKeys), ++serial_), .value = serial_};
   const OperationNumber number = ctx.invoke(kPublish, message.key, message.value);
+  pacer_.on_begun(ctx, number);
   if (const Duration late = ctx.clock() - intended; late > client::kLateness)
     ctx.record(client::kStartedLate, kNoNode, number, late.nanoseconds());
   message.origin = spans::origin_of(ctx, number);
@@ -193,7 +172,7 @@ void Publisher::on_transaction_ended(Context& ctx, TransactionClient::Outcome ou
 void Publisher::on_published(Context& ctx, OperationNumber operation, Outcome outcome) {
   --open_;
   ctx.complete(operation, outcome);
-  if (const auto* closed = std::get_if<ClosedLoop>(&arrivals_)) think(ctx, *closed);
+  pacer_.on_end(ctx, operation);
 }
 
 }  // namespace orrery

@@ -14,10 +14,9 @@
 #include <string>
 #include <vector>
 
-#include "base/core/flat_table.h"
 #include "base/core/node.h"
-#include "parts/clients/arrivals.h"
 #include "parts/clients/keys.h"
+#include "parts/clients/pacer.h"
 #include "parts/events/topic_writer.h"
 #include "parts/pubsub/kafka/producer.h"
 #include "patterns/publish_subscribe/attributes.h"
@@ -40,11 +39,10 @@ class Publisher final : public Node, private WriterOwner, private pubsub::Produc
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_stop(Context& ctx) override;
+  void on_load_changed(Context& ctx, double before) override { pacer_.on_load_changed(ctx, before); }
   bool has_drained() const override { return open_ == 0; }
 
  private:
-  void await_arrival(Context& ctx, OpenLoop& loop);
-  void think(Context& ctx, const ClosedLoop& loop);
   void publish(Context& ctx, Instant intended);
   void commit(Context& ctx);
   void on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) override {
@@ -54,15 +52,12 @@ class Publisher final : public Node, private WriterOwner, private pubsub::Produc
   void on_transaction_ended(Context& ctx, pubsub::TransactionClient::Outcome outcome) override;
 
   const ParameterValues values_;
-  Arrivals arrivals_;
+  Pacer pacer_;
   std::optional<Keys> keys_;
   // It has one of the two: transactions need the producer itself.
   std::unique_ptr<TopicWriter> writer_;
   std::optional<pubsub::Producer> producer_;
   std::int64_t open_ = 0;        // operations
-  TimerId arrival_;              // of the next message of an open loop
-  Instant latest_arrival_;       // when it is, or was, meant to come, by the publisher's clock
-  FlatTable<Instant> thoughts_;  // by timer: when a user's thinking is to be over
   std::int64_t serial_ = 0;      // of the message published last
 
   const Duration transaction_;              // 0: none

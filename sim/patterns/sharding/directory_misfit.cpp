@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "parts/data/change_log.h"
+#include "parts/election/elected_node.h"
 #include "parts/kit/node_kind.h"
 #include "patterns/sharding/directory.h"
 
@@ -13,7 +14,7 @@ namespace {
 
 bool holds_data(const GroupSpec& group) {
   const NodeKind& kind = *group.kind;
-  return (kind.source && executes_operations(group)) || is_broker(kind) || (kind.server && can_lead(kind)) ||
+  return (kind.source && executes_operations(group)) || is_broker(kind) || (kind.server && has_own_election(kind)) ||
          replication_of(kind) != StoreRole::Replication::none;
 }
 

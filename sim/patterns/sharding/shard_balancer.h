@@ -11,7 +11,7 @@
 
 namespace orrery {
 
-class ShardBalancer final : public LeaderTask {
+class ShardBalancer final : public Node, public LeaderTask {
  public:
   static const Parameters parameters;
   static std::unique_ptr<Node> make(const ParameterValues& values) { return std::make_unique<ShardBalancer>(values); }

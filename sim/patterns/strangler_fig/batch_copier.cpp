@@ -20,10 +20,8 @@ constexpr std::int64_t kFirstBatchKey = 1'000'000'000'000'000;
 
 }  // namespace
 
-BatchCopier::BatchCopier(const ParameterValues& capture, std::size_t route, CallerSet& callers,
-                         OperationNumber& operations)
-    : callers_(callers),
-      operations_(operations),
+BatchCopier::BatchCopier(const ParameterValues& capture, std::size_t route, CaptureCalls& calls)
+    : calls_(calls),
       route_(route),
       batch_max_(capture.size("backfill.batch")),
       pause_(capture.duration("backfill.pause")) {
@@ -86,7 +84,7 @@ void BatchCopier::begin_batch(Context& ctx, Bytes size) {
 
 // Every attempt to write a batch is the same operation, so that a store inserts it once.
 void BatchCopier::call(Context& ctx) {
-  if (state_ != State::writing) origin_ = {ctx.self(), ++operations_};
+  if (state_ != State::writing) origin_ = calls_.next_origin(ctx);
   const std::int64_t key = state_ == State::probing ? static_cast<std::int64_t>(route_) : kFirstBatchKey + batches_;
   CallRequest request{origin_, idempotency_key(origin_), {KeyValueStore::kGet, key}};
   if (state_ == State::reading) request.operation.body = StoredValue::of(BulkRead{batch_});
@@ -94,7 +92,7 @@ void BatchCopier::call(Context& ctx) {
     request.operation = {kBulkInsert, key, batch_};
     request.size += batch_;
   }
-  callers_[state_ == State::reading ? 0 : route_ + 1].call(ctx, request, static_cast<std::uint64_t>(kTicket));
+  calls_.call(ctx, state_ == State::reading ? 0 : route_ + 1, request, kSubject);
 }
 
 void BatchCopier::on_call_end(Context& ctx, const CallEnd& end) {
@@ -104,7 +102,7 @@ void BatchCopier::on_call_end(Context& ctx, const CallEnd& end) {
     step_due_ = ctx.set_timer(kBackfill, kBatchRetryPause);
   } else if (state_ == State::reading) {
     state_ = State::writing;
-    origin_ = {ctx.self(), ++operations_};
+    origin_ = calls_.next_origin(ctx);
     call(ctx);
   } else {
     end_batch(ctx);

@@ -9,9 +9,9 @@
 #include <limits>
 #include <optional>
 
-#include "parts/calls/caller_set.h"
 #include "parts/database/lag_query.h"
 #include "parts/kit/system_graph.h"
+#include "patterns/strangler_fig/capture_calls.h"
 #include "patterns/strangler_fig/lag_throttle.h"
 #include "patterns/strangler_fig/strangler_events.h"
 
@@ -19,11 +19,10 @@ namespace orrery::strangler {
 
 class BatchCopier {
  public:
-  // The ticket of its calls. It is neither a key nor a fence.
-  static constexpr std::int64_t kTicket = std::numeric_limits<std::int64_t>::min();
+  // The subject of its calls. It is neither a key nor a fence.
+  static constexpr std::int64_t kSubject = std::numeric_limits<std::int64_t>::min();
 
-  // `callers` and `operations`, the number of the latest operation, belong to the capture.
-  BatchCopier(const ParameterValues& capture, std::size_t route, CallerSet& callers, OperationNumber& operations);
+  BatchCopier(const ParameterValues& capture, std::size_t route, CaptureCalls& calls);
 
   void start(Context& ctx);
   void on_call_end(Context& ctx, const CallEnd& end);
@@ -43,8 +42,7 @@ class BatchCopier {
   void end_batch(Context& ctx);
   void hold(Context& ctx, ThrottleReason reason, NodeId peer);
 
-  CallerSet& callers_;
-  OperationNumber& operations_;
+  CaptureCalls& calls_;
   const std::size_t route_;
   const Bytes batch_max_;
   const Duration pause_;

@@ -231,8 +231,8 @@ void Facade::report(Context& ctx, NodeId controller) {
   std::vector<RouteReport::Of> all(routes());
   for (std::size_t route = 0; route < routes(); ++route)
     all[route] = {services_[route], map_[route], std::exchange(seen_[route], {}), latest_[route]};
-  const NodeId capture = values_.has("captures") ? ctx.group(values_.word("captures")).front() : kNoNode;
-  ctx.send(controller, RouteReport{std::make_shared<const std::vector<RouteReport::Of>>(std::move(all)), capture});
+  const auto captures = values_.has("captures") ? ctx.group(values_.word("captures")) : std::span<const NodeId>();
+  ctx.send(controller, RouteReport{std::make_shared<const std::vector<RouteReport::Of>>(std::move(all)), captures});
 }
 
 void Facade::adopt(Context& ctx, const std::vector<Route>& routes) {

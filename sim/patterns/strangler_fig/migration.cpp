@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "parts/data/log_capture.h"
 #include "patterns/strangler_fig/strangler_events.h"
 
 namespace orrery::strangler {
@@ -198,7 +199,7 @@ void Migration::on_order(Context& ctx, const Order& order) {
 void Migration::tell_facades(Context& ctx) {
   const auto parcel = ctx.pack(news());
   for (const NodeId facade : ctx.group(facades_)) ctx.send(facade, parcel);
-  if (capture_ != kNoNode) ctx.send(capture_, parcel);
+  for (const NodeId capture : captures_) ctx.send(capture, parcel);
 }
 
 RouteNews Migration::news() const {
@@ -208,9 +209,7 @@ RouteNews Migration::news() const {
 }
 
 void Migration::on_report(Context& ctx, NodeId facade, const RouteReport& report) {
-  const bool is_met = capture_ == report.capture;
-  capture_ = report.capture;
-  if (!is_met) ctx.send(capture_, news());
+  if (std::exchange(captures_, report.captures).empty()) send_to_replicas(ctx, captures_, news());
   heard_.insert(facade);
   routes_.resize(report.routes->size(), Moving(watch_));
   bool is_behind = false;
@@ -250,7 +249,7 @@ void Migration::check_metrics(Context& ctx) {
 void Migration::look_at(Context& ctx, Moving& moving) {
   if (moving.route.next != moving.route.step) return;
   const Stage stage = moving.route.step.stage;
-  const bool has_data = capture_ == kNoNode || static_cast<std::size_t>(&moving - routes_.data()) < backfilled_;
+  const bool has_data = captures_.empty() || static_cast<std::size_t>(&moving - routes_.data()) < backfilled_;
   const bool is_breached = std::ranges::count(metric_states_, MetricGuards::State::breached) > 0;
   if (stage == Stage::legacy) return has_data && !is_breached ? move_on(ctx, moving) : void();
   const Judgement judged = with_metrics(judge(stage, moving.seen, guards_), metric_states_, guards_);
@@ -279,14 +278,14 @@ void Migration::set(Context& ctx, Moving& moving, const Step& step, Reason reaso
   moving.put_off.reset();
   moving.proposed.reset();
   moving.route.is_held = is_held;
-  if (capture_ == kNoNode || step.share == moving.route.step.share) return end_handover(ctx, moving, step);
+  if (captures_.empty() || step.share == moving.route.step.share) return end_handover(ctx, moving, step);
   const auto route = static_cast<std::size_t>(&moving - routes_.data());
   const bool begins_cutover = step > moving.route.step && moving.route.next == moving.route.step;
   if (!backlog_max_ || !begins_cutover) return begin_handover(ctx, moving, step);
   if (reason != Reason::none) moving.put_off = step;  // a step of the plan needs another passed check instead
   if (route >= backfilled_) return await_copy(ctx, moving);
   moving.proposed = step;
-  ctx.send(capture_, BacklogQuery{ctx.clock(), patience_});
+  send_to_replicas(ctx, captures_, BacklogQuery{ctx.clock(), patience_});
 }
 
 // If the report took longer than cutover_timeout, it is outdated, and a cutover would not finish in time either.
@@ -312,7 +311,7 @@ void Migration::begin_handover(Context& ctx, Moving& moving, Step step) {
 void Migration::drain(Context& ctx, std::size_t route) {
   Moving& moving = routes_[route];
   ctx.reset_timer(moving.handover, kHandoverOver, patience_);
-  ctx.send(capture_, Drain{route, moving.route.epoch, moving.route.step.share, moving.route.next.share});
+  send_to_replicas(ctx, captures_, Drain{route, moving.route.epoch, moving.route.step.share, moving.route.next.share});
 }
 
 void Migration::end_handover(Context& ctx, Moving& moving, const Step& step) {

@@ -94,7 +94,7 @@ class Migration : public Node, public MetricGuardUser {
   std::vector<MetricGuards::State> metric_states_;  // at the latest check
   std::vector<Moving> routes_;  // unknown until a facade has reported
   std::set<NodeId> heard_;      // facades
-  NodeId capture_ = kNoNode;
+  std::span<const NodeId> captures_;  // only their leader responds
   std::size_t backfilled_ = 0;  // routes, in their order
   TimerId interval_over_;
 };

@@ -4,6 +4,8 @@
 #include "base/text/words.h"
 #include "engine/faults/command_offers.h"
 #include "parts/data/log_capture.h"
+#include "parts/data/store_copy.h"
+#include "parts/election/elected_node.h"
 #include "parts/kit/linearizability.h"
 #include "parts/kit/pattern.h"
 #include "parts/protocol/health_probe.h"
@@ -51,7 +53,8 @@ std::vector<std::unique_ptr<Checker>> facade_checkers(const CheckedGroup& group)
   }
   checkers.push_back(std::make_unique<BothSidesAgree>(routers, stores, audience, backfill));
   // Where the data of both systems are kept alike, users must not notice which of them answers.
-  if (group.has_plain_ways && std::ranges::none_of(systems_behind(*group.values), &SystemBehind::has_stale_reads))
+  const std::vector<SystemBehind> systems = systems_behind(*group.values);
+  if (group.has_plain_ways && holds_values(systems) && std::ranges::none_of(systems, &SystemBehind::has_stale_reads))
     checkers.push_back(std::make_unique<Linearizability>(group.origins));
   return checkers;
 }
@@ -113,7 +116,7 @@ const std::vector<NodeKind>& kinds() {
                          "guards.metrics"},
        .follows = kMigrationFollows,
        .conditions = {{"guards.window guards.on_breach", "guards.metrics"}}},
-      {.name = "change-capture",
+      with_election({.name = "change-capture",
        .pattern = "strangler-fig",
        .help = "Keeps the data of the legacy system and the new services in sync. It copies the existing data (a "
                "backfill), then copies later changes in both directions",
@@ -129,11 +132,10 @@ const std::vector<NodeKind>& kinds() {
        .caller = CallerRole{.routing = Routing::own_rule, .mirrored_kind = "facade"},
        .consumer = ConsumerRole{.effect = ConsumerRole::Effect::relay},
        .orders = ChangeCapture::orders,
-       .is_single = true,
        .main_settings = {"lag", "reverse", "backfill.batch", "backfill.pause", "backfill.max_lag"},
        .conditions = {{"backfill.throttle", "backfill.max_lag"}},
        .risks = {{LossCause::left_behind, 30, "", "reverse", "false", "left in a store that no longer serves the key",
-                  "does not copy changes back to the legacy system"}}},
+                  "does not copy changes back to the legacy system"}}}),
       {.name = "reconciler",
        .pattern = "strangler-fig",
        .help = "Scans the legacy and new stores for entities that differ (data drift), and optionally repairs them",
@@ -199,6 +201,7 @@ std::vector<Clue> strangler_fig_clues() {
   using namespace harms;
   return {{kHalfWritten, Clue::origin, kLoss, "dual writes of {group} reached only one of the two systems"},
           {kCopied, Clue::origin, harms::of(Harm::mechanism), "{target} got shadow requests, whose answers no user sees"},
+          {kChangeBlocked, Clue::origin, kLoss | kRequests, "{group} stopped copying an entity whose earlier events {target} lacks"},
           {kBatchBackfilled, Clue::origin, 0, "{group} was backfilling {target}"},
           {kRolledBack, Clue::recovery, kRequests | harms::kWrong,
            "{group} rolled {target} back[ for its {b||errors|latency|differing responses}] at {time}"}};

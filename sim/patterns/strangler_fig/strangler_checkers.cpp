@@ -86,7 +86,7 @@ void ShadowWithoutSideEffects::on_batch(const RecordBatch& batch) {
     } else if (is_effect_of_copy(record)) {
       violate(record, fmt::format("{} performs a side effect for the shadow request of operation {}",
                                   systems_.name(record.node), record.a));
-    } else if (const auto write = reported_write(record)) {
+    } else if (const auto write = writes_.follow(record)) {
       if (copies_.contains({stores_.place_of(record.node), write->origin.client, write->origin.operation}))
         violate(record, fmt::format("{} stores a write for the shadow request of operation {}",
                                     systems_.name(record.node), write->origin.operation));
@@ -215,7 +215,7 @@ void SingleSystemOfRecord::on_batch(const RecordBatch& batch) {
     if (record.kind != RecordKind::event) continue;
     if (routers_.position(record.node)) {
       follow_router(record);
-    } else if (const auto write = reported_write(record)) {
+    } else if (const auto write = writes_.follow(record)) {
       check_write(record, *write);
     }
   }

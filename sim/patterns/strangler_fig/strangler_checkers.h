@@ -63,6 +63,7 @@ class ShadowWithoutSideEffects final : public Checker {
   };
   std::set<std::pair<NodeId, std::int64_t>> keys_;  // of copies, as each group with effects receives them
   std::set<Copy> copies_;
+  WritesWithOrigin writes_;
 };
 
 // Of facades that copy beside the request. Put to the test by every comparison.
@@ -206,6 +207,7 @@ class SingleSystemOfRecord final : public Checker {
   const Audience audience_;
   std::map<std::size_t, Route> known_;
   std::map<std::pair<NodeId, std::int64_t>, Asked> asked_;  // by client and operation
+  WritesWithOrigin writes_;
 };
 
 // Compares what both systems hold: of those who change sides at that moment, and of everybody at the end of a run,

@@ -57,6 +57,9 @@ inline constexpr DomainEvent kChangeSkipped{"change_skipped", Tone::plain, Weigh
 inline constexpr DomainEvent kChangeForced{
     "change_forced", Tone::undecided, Weight::detail,
     "overwrites version {c} of entity {a} at {peer} with {b}, skipping versions"};
+// An event of an account or an order cannot skip versions. Its later events wait, and so does each cutover of its route.
+inline constexpr DomainEvent kChangeBlocked{"change_blocked", Tone::failing, Weight::story,
+                                            "cannot copy version {b} of entity {a}: {peer} has version {c}"};
 
 // What the old system held of a route is in the new one; changes follow from here on. a: the position in the old
 // system's feed of the first change that is not in the copy.

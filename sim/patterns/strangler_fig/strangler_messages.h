@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <span>
 #include <vector>
 
 #include "base/core/message.h"
@@ -28,7 +29,7 @@ struct RouteReport {
     std::int64_t fence = 0;  // the highest epoch that a store has demanded
   };
   std::shared_ptr<const std::vector<Of>> routes;
-  NodeId capture = kNoNode;  // who keeps the systems' data alike
+  std::span<const NodeId> captures = {};  // who keep the systems' data alike
 
   void describe(Description& out) const {
     RouteFigures all;

@@ -6,6 +6,7 @@
 
 #include "parts/data/log_capture.h"
 #include "parts/data/machines.h"
+#include "parts/events/event_domain.h"
 #include "parts/kit/call_cycles.h"
 #include "parts/kit/carried.h"
 #include "parts/kit/node_kind.h"
@@ -25,7 +26,10 @@ SystemBehind system_behind(const Link& call) {
     if (!reach.is_forwarded) continue;
     if (reach.group->kind->store && serves_copies(*reach.group)) behind.has_stale_reads = true;
     if (!executes_operations(*reach.group)) continue;
-    behind.stores.push_back(reach.group);
+    const GroupSpec* log = reach.group->linked(LinkType::stores_in);
+    if (const GroupSpec* store = log != nullptr ? log : reach.group; std::ranges::count(behind.stores, store) == 0)
+      behind.stores.push_back(store);
+    behind.executor = reach.group;
     behind.services = reach.derivations;
     const Link* stale_at = reach_over(call, *reach.group).stale_at;
     if (stale_at != nullptr && !serves_copies(*stale_at->from)) behind.has_stale_reads = true;
@@ -33,10 +37,27 @@ SystemBehind system_behind(const Link& call) {
   return behind;
 }
 
-std::string_view data_of(const GroupSpec& store) {
-  const std::vector<Name>& operations = store.operations;
-  if (std::ranges::count(operations, accounts::kDeposit) > 0) return "accounts";
-  return std::ranges::count(operations, orders::kPlace) > 0 ? "orders" : "key-value";
+// Other stores have the latest schema of orders.
+std::int64_t orders_schema(const GroupSpec& executor) {
+  return executor.values.has("schema") ? executor.values.integer("schema") : event_domain("orders").schemas;
+}
+
+// A copy repeats each command, so it must have the same result on both sides.
+std::string rules_misfit(const GroupSpec& legacy, const GroupSpec& other) {
+  const std::string_view data = data_of(legacy.values);
+  if (data != data_of(other.values))
+    return fmt::format("calls: '{}' holds {} data, but '{}' holds {} data: give both the same `data`", legacy.name,
+                       data, other.name, data_of(other.values));
+  if (initial_value_of(legacy.values) != initial_value_of(other.values))
+    return fmt::format(
+        "calls: accounts start at {} in '{}' and at {} in '{}': give both the same initial_balance, or remove it and "
+        "let the clients deposit",
+        initial_value_of(legacy.values), legacy.name, initial_value_of(other.values), other.name);
+  if (data == "orders" && orders_schema(legacy) != orders_schema(other))
+    return fmt::format(
+        "calls: '{}' takes the payment with the order, but the other system does not: give it `schema: 2`",
+        orders_schema(legacy) == 1 ? legacy.name : other.name);
+  return {};
 }
 
 // A group of shards that `caller` forwards to without passing a router; nullptr if there is none.
@@ -49,7 +70,7 @@ const GroupSpec* unrouted_shards(const GroupSpec& caller) {
   return nullptr;
 }
 
-// Each call must lead to one key-value store, and no two calls to the same.
+// Each call must lead to one store, and no two calls to the same.
 std::string stores_misfit(const GroupSpec& group, const std::vector<SystemBehind>& systems) {
   for (std::size_t i = 0; i < systems.size(); ++i) {
     const std::string& target = group.values.calls()[i].target;
@@ -58,10 +79,6 @@ std::string stores_misfit(const GroupSpec& group, const std::vector<SystemBehind
     if (stores.size() > 1)
       return fmt::format("calls: '{}' leads to two stores, '{}' and '{}': each system must keep its data in one",
                          target, stores[0]->name, stores[1]->name);
-    if (data_of(*stores[0]) != "key-value")
-      return fmt::format(
-          "calls: only key-value data can be copied, but '{}' holds {}: let both systems share one store instead",
-          stores[0]->name, data_of(*stores[0]));
     if (is_service(*stores[0]) && stores[0]->nodes.size() > 1)
       return fmt::format("calls: each instance of '{}' has separate data: use one instance, or shards",
                          stores[0]->name);
@@ -71,6 +88,7 @@ std::string stores_misfit(const GroupSpec& group, const std::vector<SystemBehind
     for (std::size_t other = 1; other < i; ++other)
       if (stores == systems[other].stores)
         return fmt::format("calls: two routes keep their data in '{}': give each route its own store", stores[0]->name);
+    if (std::string text = rules_misfit(*systems[0].executor, *systems[i].executor); !text.empty()) return text;
   }
   return {};
 }
@@ -121,6 +139,12 @@ std::vector<SystemBehind> systems_behind(const ParameterValues& caller) {
   return systems;
 }
 
+bool holds_values(const std::vector<SystemBehind>& systems) {
+  return std::ranges::all_of(systems, [](const SystemBehind& system) {
+    return system.executor == nullptr || data_of(system.executor->values) == "key-value";
+  });
+}
+
 EffectsBehind effects_behind(const ParameterValues& facade) {
   EffectsBehind effects;
   // The reference makes checkers from values outside a scenario.
@@ -134,6 +158,8 @@ SystemGraph::Groups facades_of(const GroupSpec& capture) {
 
 bool migrates_through_calls(const GroupSpec* capture) {
   if (capture == nullptr) return false;
+  // A new leader may repeat a backfill, and a bulk copy would then overwrite newer data.
+  if (capture->values.has("election")) return true;
   const auto calls_others = [&](const GroupSpec* caller) {
     return std::ranges::any_of(caller->values.calls(), [&](const Call& call) {
       const GroupSpec& target = *system_of(capture->values).find(call.target);
@@ -183,13 +209,16 @@ std::string facade_misfit(const GroupSpec& facade) {
 }
 
 std::string capture_misfit(const GroupSpec& capture) {
+  if (capture.count() > 1 && !capture.values.has("election"))
+    return "count: each instance would copy every change; add an `election`, so that only the leader does";
   const std::vector<SystemBehind> systems = systems_behind(capture.values);
   if (std::string reason = stores_misfit(capture, systems); !reason.empty()) return reason;
   for (const SystemBehind& system : systems) {
     const GroupSpec& store = *system.stores[0];
     if (!store.kind->source)
       return fmt::format(
-          "calls: '{}' (kind {}) has no change feed to capture: use a service with `data`, a database, Raft or shards",
+          "calls: '{}' (kind {}) has no change feed to capture: use a service with `data`, a database, an event store, "
+          "Raft or shards",
           store.name, store.kind->name);
   }
   if (const GroupSpec* shards = unrouted_shards(capture))
@@ -210,7 +239,11 @@ std::string migration_misfit(const GroupSpec& migration) {
 }
 
 std::string reconciler_misfit(const GroupSpec& reconciler) {
-  return stores_misfit(reconciler, systems_behind(reconciler.values));
+  const std::vector<SystemBehind> systems = systems_behind(reconciler.values);
+  if (std::string reason = stores_misfit(reconciler, systems); !reason.empty()) return reason;
+  if (holds_values(systems) || reconciler.values.word("repair") == "nothing") return {};
+  return fmt::format("repair: {} change only through their commands, and cannot be overwritten: set `repair: nothing`",
+                     data_of(systems[0].executor->values));
 }
 
 }  // namespace orrery::strangler

@@ -14,12 +14,15 @@ namespace orrery::strangler {
 
 // What lies behind one call of a facade, a change capture or a reconciler.
 struct SystemBehind {
-  SystemGraph::Groups stores;
-  std::int64_t services = 0;     // stateless ones in front of the store; each derives a new idempotency key
-  bool has_stale_reads = false;  // a cache, a fallback or a read model may answer
+  SystemGraph::Groups stores;           // for command handlers, their event store
+  const GroupSpec* executor = nullptr;  // the group whose settings give the rules of the data
+  std::int64_t services = 0;            // stateless ones in front of the store; each derives a new idempotency key
+  bool has_stale_reads = false;         // a cache, a fallback or a read model may answer
 };
 // One for each call. Without a graph, none has a store.
 std::vector<SystemBehind> systems_behind(const ParameterValues& caller);
+// False if they hold accounts or orders.
+bool holds_values(const std::vector<SystemBehind>& systems);
 
 // The services with `effects` that a facade's requests reach, at any depth.
 struct EffectsBehind {
@@ -32,7 +35,8 @@ EffectsBehind effects_behind(const ParameterValues& facade);
 // The facades that name the change capture in `captures`.
 SystemGraph::Groups facades_of(const GroupSpec& capture);
 
-// False without a change capture, or if every system is a directly called service, which can copy its data in bulk.
+// False without a change capture, or if it is one node and every system is a directly called key-value service, which
+// can copy its data in bulk.
 // Otherwise the data moves through ordinary calls.
 bool migrates_through_calls(const GroupSpec* capture);
 

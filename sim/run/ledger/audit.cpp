@@ -133,12 +133,13 @@ class Auditor final : private Audit {
     wants_events_ = true;
     captures_.insert(account_);
     for (const GroupSpec* store : stores_behind(*book_.topology.of(server).group))
-      copied_to_[book_.topology.index_of(*store)] = positions;
+      copied_to_[book_.topology.index_of(*Topology::store_of(*store))] = positions;
   }
 
   void will_copy(NodeId server, const StoredEvent& change) override {
     for (const GroupSpec* store : stores_behind(*book_.topology.of(server).group))
-      if (const std::uint32_t* history = book_.keys.find(book_.topology.of(store->nodes.front()).home, change.key))
+      if (const std::uint32_t* history =
+              book_.keys.find(book_.topology.of(Topology::store_of(*store)->nodes.front()).home, change.key))
         hold({node_, own_partition_, *history, change.key, change.lineage, true, {}});
   }
 

@@ -34,6 +34,43 @@ bool Book::is_written(const Entry& entry, const GroupSpec& server) const {
   });
 }
 
+Entry& Book::add_entry(NodeId client, const Write& write) {
+  const std::uint32_t slot = entries.acquire();
+  slots.set(static_cast<std::uint64_t>(write.operation), slot);
+  Entry& entry = entries[slot];
+  entry.write = write;
+  entry.cause = {};
+  entry.client = client;
+  entry.state = Entry::State::open;
+  entry.moved = write.invoked;
+  entry.dual_writer = kNoNode;
+  entry.has_written_in_step = false;
+  entry.unsettled = entry.holds = 0;
+  entry.applications.clear();
+  entry.obligations.clear();
+  entry.events.clear();
+  entry.unwritten.clear();
+  return entry;
+}
+
+bool Book::is_news(std::uint32_t account, std::uint32_t history, const StoredEvent& event) {
+  const std::uint64_t row = std::uint64_t{account} << 32 | history;
+  if (const std::uint32_t* depth = depths.find(row); depth != nullptr && *depth >= depth_of(event.lineage))
+    return false;
+  depths.set(row, depth_of(event.lineage));
+  return true;
+}
+
+Entry* Book::reopen(const StoredEvent& copy, Application application, Instant now, RecordId record) {
+  const NodeId client = copy.origin.client;
+  if (!topology.has(client) || !nodes[index(client)].has_written) return nullptr;
+  Entry& entry = add_entry(client, {copy.origin.operation, copy.what.id(), kNoNode, copy.key, now, now, record});
+  entry.state = Entry::State::acknowledged;
+  application.is_counted = true;
+  entry.applications.push_back(std::move(application));
+  return &entry;
+}
+
 bool Book::holds(const Application& application) const {
   if (application.timestamp != 0) return application.is_confirmed;
   return !application.place || keys.all[application.history].holding_at(*application.place) != Holding::lost;

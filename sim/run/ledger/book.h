@@ -134,6 +134,12 @@ struct Book {
     const std::uint32_t* slot = slots.find(static_cast<std::uint64_t>(origin.operation));
     return slot != nullptr && entries[*slot].client == origin.client ? &entries[*slot] : nullptr;
   }
+  Entry& add_entry(NodeId client, const Write& write);
+  // Whether the store applies this version of a key for the first time. Its replicas and replays repeat it.
+  bool is_news(std::uint32_t account, std::uint32_t history, const StoredEvent& event);
+  // A migration has copied a settled write into a store whose readers are now owed it. Returns nullptr if the write was
+  // never a client's.
+  Entry* reopen(const StoredEvent& copy, Application application, Instant now, RecordId record);
   // Whether some store behind the server has applied the operation.
   bool is_written(const Entry& entry, const GroupSpec& server) const;
   // After the audit.
@@ -162,6 +168,7 @@ struct Book {
   Histories<KeyHistory> keys;
   Histories<StampHistory> stamps;
   std::vector<NodeState> nodes;
+  FlatTable<std::uint32_t> depths;  // for is_news(): by account and history, of the latest lineage
 };
 
 }  // namespace orrery::ledger

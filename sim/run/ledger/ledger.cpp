@@ -102,21 +102,7 @@ void Ledger::open(const Record& invoked) {
   if (book_.topology.has_hops()) tracer_.began(invoked);
   if (!client.has_writes) return;
   book_.nodes[index(invoked.node)].has_written = true;
-  const std::uint32_t slot = book_.entries.acquire();
-  book_.slots.set(static_cast<std::uint64_t>(invoked.a), slot);
-  Entry& entry = book_.entries[slot];
-  entry.write = write_of(invoked);
-  entry.cause = {};
-  entry.client = invoked.node;
-  entry.state = Entry::State::open;
-  entry.moved = invoked.time;
-  entry.dual_writer = kNoNode;
-  entry.has_written_in_step = false;
-  entry.unsettled = entry.holds = 0;
-  entry.applications.clear();
-  entry.obligations.clear();
-  entry.events.clear();
-  entry.unwritten.clear();
+  book_.add_entry(invoked.node, write_of(invoked));
 }
 
 void Ledger::close(const Record& outcome) {
@@ -301,6 +287,9 @@ void Ledger::applied(NodeId store, const StoredEvent& event) {
     if (times == 1) took_effect(store, event.origin, event.effect, application);
   };
   Entry* entry = book_.find(event.origin);
+  if (account.facade != nullptr && !account.readers.empty() && book_.is_news(number, history, event) &&
+      entry == nullptr)
+    entry = book_.reopen(event, {number, write.store, history, event.lineage}, world_.now(), world_.current_event());
   if (entry == nullptr) {
     const auto place = key.add(event.lineage, write, false, overwrites);
     if (place && key.has_branches() &&

@@ -1,9 +1,11 @@
 #include "scenario/migration/merged_kinds.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "base/core/value_text.h"
 #include "base/text/words.h"
 #include "parts/calls/policies.h"
 #include "patterns/registry.h"
@@ -72,6 +74,22 @@ std::string_view former_balance(std::string_view caller_kind, const NodeKind* ta
   return merged != nullptr ? merged->balance : "";
 }
 
+// A metric has no `any`, `after` or `within`, and needs a bound.
+void count_as_metric(YamlNode& condition) {
+  if (YamlEntry* of = condition.find("of"); of != nullptr && of->value.text.starts_with("any "))
+    of->value.text.erase(0, std::size("any"));
+  if (const std::string after = text_at(condition, "after"); !after.empty()) {
+    const auto start = read_duration(after), length = read_duration(text_at(condition, "within"));
+    const std::string end =
+        start && length ? to_text(*start + *length) : fmt::format("{} + {}", after, text_at(condition, "within"));
+    put(condition, "during", text_node(fmt::format("{}..{}", after, end), condition.place));
+    erase(condition, "after");
+    erase(condition, "within");
+  }
+  if (std::ranges::none_of(words("at_least at_most is"), [&](auto key) { return child(condition, key) != nullptr; }))
+    put(condition, "at_least", text_node("1", condition.place));
+}
+
 }  // namespace
 
 const MergedKind* find_merged_kind(std::string_view old_name) {
@@ -108,13 +126,25 @@ void migrate_call(std::string_view caller_kind, std::string_view target_kind, co
   if (!takes_all) undo_defaults(*merged, call_defaults, "", call);
 }
 
-// The version of the row was the number of its writes so far.
-void migrate_state(std::string_view kind, YamlNode& condition) {
-  if (kind != "versioned-row" || text_at(condition, "state") != "version") return;
-  YamlEntry& state = *condition.find("state");
-  state.key = "event";
-  state.value.text = "event_stored";
-  erase(condition, "during");
+void migrate_observation(std::string_view kind, std::string_view writer, YamlNode& condition) {
+  const auto replace = [&](std::string_view key, std::string_view name, const char* new_key, const char* new_name) {
+    if (text_at(condition, key) != name) return false;
+    YamlEntry& entry = *condition.find(key);
+    entry.key = new_key;
+    entry.value.text = new_name;
+    return true;
+  };
+  if (kind == "versioned-row") {
+    // The version of the row was the number of its writes so far.
+    if (replace("state", "version", "event", "event_stored")) erase(condition, "during");
+    if (!writer.empty() && replace("event", "write_conflicted", "event", "retried"))
+      condition.find("of")->value.text = writer;
+  } else if (kind == "kv-client" && replace("event", "retried", "metric", "retries")) {
+    count_as_metric(condition);
+  } else if (kind == "kv-client" && child(condition, "is") != nullptr &&
+             replace("state", "leader_believed", "state", "role")) {
+    condition.find("of")->value.text = std::exchange(condition.find("is")->value.text, "leader");
+  }
 }
 
 std::vector<Override> changes_of_kind(std::string_view name, const YamlNode& group, std::string_view kind) {
@@ -130,6 +160,12 @@ std::vector<Override> changes_of_kind(std::string_view name, const YamlNode& gro
       changes.emplace_back(path_of(setting.key), declared->default_text);
   }
   return changes;
+}
+
+std::string unchanged_setting(std::string_view kind, std::string_view path) {
+  const NodeKind* now = current_kind(kind);
+  const Parameter* declared = now != nullptr ? now->parameters->find(path.substr(path.rfind('.') + 1)) : nullptr;
+  return std::string(declared != nullptr ? declared->default_text : "none");
 }
 
 }  // namespace orrery::migration

@@ -25,9 +25,11 @@ std::string merged_kind_note(std::string_view old_name);
 void migrate_group_kind(YamlNode& group);
 void migrate_call(std::string_view caller_kind, std::string_view target_kind, const YamlNode& call_defaults,
                   YamlNode& call);
-// An expectation about a group of this kind.
-void migrate_state(std::string_view kind, YamlNode& condition);
+// An expectation about a group of this kind. `writer` is a row-writer of the scenario.
+void migrate_observation(std::string_view kind, std::string_view writer, YamlNode& condition);
 // The changes that replace `system.NAME.kind: KIND`, starting with that path. `group` is as format 1 writes it.
 std::vector<Override> changes_of_kind(std::string_view name, const YamlNode& group, std::string_view kind);
+// The value at `system.NAME.SETTING` for a kind of format 1 that implies none.
+std::string unchanged_setting(std::string_view kind, std::string_view path);
 
 }  // namespace orrery::migration

@@ -1,5 +1,7 @@
 #include <algorithm>
+#include <map>
 #include <set>
+#include <span>
 
 #include "base/core/value_text.h"
 #include "base/text/ascii.h"
@@ -87,6 +89,29 @@ class ExperimentStep {
       if (rename != nullptr && rename->values == ValueChange::plus_one) expand_geometric_ranges(entry.value);
       for_each_below(factor, entry.key, [&](YamlNode& value) { ScenarioStep(step_).migrate_value(keys, value); });
     }
+    if (factor.entries.size() == 1) add_settings_of_kinds(factor);
+  }
+
+  // The settings that a former kind implied change together with the kind.
+  void add_settings_of_kinds(YamlNode& factor) {
+    const std::string path(unquoted_parts(factor.entries.front().key, " as ").front());
+    const std::vector<YamlNode> kinds = factor.entries.front().value.items;
+    if (step_.kind_changes(path, "").empty()) return;
+    for (const YamlNode& kind : kinds)
+      for (const Override& change : step_.kind_changes(path, kind.text))
+        if (change.first != path && factor.find(change.first) == nullptr) put(factor, change.first, list_node({}));
+    for (std::size_t level = 0; level < kinds.size(); ++level) {
+      const std::vector<Override> changes = step_.kind_changes(path, kinds[level].text);
+      std::string& name = kind_levels_[kinds[level].text] = changes.front().second;
+      factor.entries.front().value.items[level].text = name;
+      for (YamlEntry& entry : std::span(factor.entries).subspan(1)) {
+        const auto change = std::ranges::find(changes, entry.key, &Override::first);
+        const std::string value =
+            change != changes.end() ? change->second : unchanged_setting(kinds[level].text, entry.key);
+        entry.value.items.push_back(value_node(value));
+        name += " / " + value;
+      }
+    }
   }
 
   // A measure, a condition on one, or a cost that is made of settings. A user's label may look like an old metric.
@@ -112,6 +137,9 @@ class ExperimentStep {
       std::vector<std::string_view> given;
       for (const std::string_view side : unquoted_parts(parts[i], "="))
         for (const std::string_view word : words(side)) given.push_back(word);
+      if (const auto kind = given.empty() ? kind_levels_.end() : kind_levels_.find(given.back());
+          kind != kind_levels_.end())
+        changes.push_back({given.back(), kind->second});
       if (rename == nullptr || given.empty()) continue;
       changes.push_back({given.back(), rename->converted(given.back())});
       const std::size_t last_key = rename->name.rfind('.') + 1;
@@ -126,6 +154,7 @@ class ExperimentStep {
   Respelling& respelling_;
   ScenarioStep step_;
   std::vector<std::pair<const Rename*, bool>> factors_;  // of each factor's first path, and whether it has a label
+  std::map<std::string, std::string, std::less<>> kind_levels_;  // their names, by the kind in format 1
   std::set<std::string> labels_;
 };
 

@@ -9,6 +9,7 @@
 
 #include "base/text/quoted.h"
 #include "base/text/replace.h"
+#include "base/text/words.h"
 #include "parts/kit/metric_guards.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/migration/removed_settings.h"
@@ -89,6 +90,14 @@ void ScenarioStep::learn_change(const YamlPath& path, const YamlNode& value) {
 std::string_view ScenarioStep::kind_named(std::string_view group) const {
   const auto kind = kinds_.find(group);
   return kind != kinds_.end() ? kind->second : std::string_view();
+}
+
+// The selector names a group, or one of its nodes.
+std::string_view ScenarioStep::kind_selected(std::string_view selector) const {
+  for (const std::string_view word : words(selector))
+    for (const std::string_view name : {word, word.substr(0, word.rfind('-'))})
+      if (kinds_.contains(name)) return kind_named(name);
+  return {};
 }
 
 const YamlNode& ScenarioStep::written_group(const std::string& group) const {
@@ -196,7 +205,8 @@ void ScenarioStep::migrate_knob(YamlNode& knob) {
 }
 
 void ScenarioStep::migrate_condition(YamlNode& condition) {
-  migrate_state(kind_named(text_at(condition, "of")), condition);
+  const auto writer = std::ranges::find(kinds_, "row-writer", [](const auto& known) { return known.second; });
+  migrate_observation(kind_selected(text_at(condition, "of")), writer != kinds_.end() ? writer->first : "", condition);
   if (condition.is_text()) respelling_->change_text(condition, changes_in_words(condition.text));
   for (const auto& [key, kind] : {std::pair("invariants", NameKind::invariant), std::pair("metric", NameKind::metric),
                                   std::pair("event", NameKind::event)})

@@ -53,6 +53,7 @@ class ScenarioStep {
   std::string store_of(const std::string& group) const;
   void migrate_entries(const YamlPath& path, YamlNode& map);
   std::string_view kind_named(std::string_view group) const;
+  std::string_view kind_selected(std::string_view selector) const;
   const YamlNode& written_group(const std::string& group) const;
   WordChanges changes_in_text(const YamlPath& path, std::string_view text) const;
 

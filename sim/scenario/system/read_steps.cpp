@@ -9,6 +9,7 @@
 #include "base/core/value_text.h"
 #include "parts/clients/keys.h"
 #include "parts/kit/node_kind.h"
+#include "parts/kit/system_graph.h"
 #include "scenario/checks/check_carried.h"
 
 namespace orrery {
@@ -28,8 +29,13 @@ class StepsReader {
     if (!fields.is_map()) return handler;
     handler.service_time = fields.value<Distribution>("service_time");
     handler.error_rate = fields.value<double>("error_rate");
-    has_undo_ = false;
+    has_undo_ = has_late_call_ = false;
     handler.before_commit.steps = read_list(fields, "steps");
+    if (has_undo_ && has_late_call_ && !is_without_data(*group_.kind, group_.values))
+      load_.reporter.error(entry.key_place,
+                           fmt::format("{} has an 'undo', but the service's own write cannot be undone if a call after "
+                                       "it fails; give each call `when: before-commit`, or publish with a relay",
+                                       what));
     if (calls_made(handler) > kCallsMax)
       load_.reporter.error(entry.key_place,
                            fmt::format("{} can make more than {} calls for one request", what, kCallsMax));
@@ -107,6 +113,7 @@ class StepsReader {
       return step;
     }
     used_.insert(target);
+    has_late_call_ = has_late_call_ || is_after_commit(*call);
     for (const std::string_view key : {"times", "operation"})
       if (own == nullptr || !own->has(key)) inherited_.emplace(target, key);
     step.call = static_cast<std::size_t>(call - calls.begin());
@@ -197,9 +204,6 @@ class StepsReader {
     if (is_in_background_)
       return refuse(fields, {"undo"}, "with wait: false, the handler cannot know whether there is anything to undo");
     if (is_compensating_) return refuse(fields, {"undo"}, "a compensation is not undone");
-    if (!is_without_data(*group_.kind, group_.values) && has_table(*group_.kind))
-      return refuse(fields, {"undo"},
-                    "a service with 'data' cannot run a saga; give the data a group of its own, and call that");
     if (undo->is_text())
       step.undo = {{.type = Step::Type::call,
                     .call = step.call,
@@ -245,7 +249,7 @@ class StepsReader {
   std::set<std::string> used_;
   std::set<std::pair<std::string, std::string_view>>
       inherited_;  // a target, and a key that some step takes from its call
-  bool has_undo_ = false, is_compensating_ = false, is_in_background_ = false;
+  bool has_undo_ = false, has_late_call_ = false, is_compensating_ = false, is_in_background_ = false;
 };
 
 }  // namespace

@@ -19,7 +19,7 @@ constexpr std::string_view kGivenSettings =
     "cache.start_full read_modify_write campaign_sync "
     "times operation when calling idempotent_reads effects data data_audit schema partitioned work service_time "
     "request_size disk read_time fetch_time replay.time ack_after feed.delay cold_start error_rate poison_rate "
-    "poison_key poison_time "
+    "poison_key poison_time projection.poison_rate "
     "hand_over projection.poison_key translation noise like breaker.like status upstream_log config tls authorization "
     "peer_authentication deployment.provision_time deployment.start_time deployment.endpoint_delay "
     "deployment.registration_delay deployment.machine_timeout deployment.sync_period deployment.memory "

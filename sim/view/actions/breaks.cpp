@@ -8,6 +8,7 @@
 
 #include "base/core/value_text.h"
 #include "parts/deployment/deployment_settings.h"
+#include "parts/election/elected_node.h"
 #include "patterns/registry.h"
 #include "run/run_file/closing.h"
 #include "scenario/editing/supervised_groups.h"
@@ -25,7 +26,7 @@ bool answersCalls(const NodeKind* kind) { return kind != nullptr && kind->server
 
 // What of a node of this kind slows it down.
 std::string_view slowed(const NodeKind* kind, bool hasDisk) {
-  return answersCalls(kind) && !can_lead(*kind) ? "service" : hasDisk ? "disk" : "network";
+  return answersCalls(kind) && !has_own_election(*kind) ? "service" : hasDisk ? "disk" : "network";
 }
 
 // A click on the only node in charge of its group means whichever node has that role, so that the fault tells the same

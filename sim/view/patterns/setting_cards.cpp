@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "base/text/words.h"
+#include "parts/election/elected_node.h"
 #include "patterns/registry.h"
 #include "view/patterns/call_cards.h"
 #include "view/patterns/event_sourcing/log_model.h"
@@ -44,13 +45,13 @@ std::vector<std::string> patterns_of(const GroupSpec& group, const Scenario& sce
   const auto has_breaker = [](const Call& call) { return call.policies.has("breaker"); };
   std::vector<std::string> names;
   for (const std::string& pattern : scenario.patterns) {
-    const bool applies =
-        pattern == group.kind->pattern ||
-        (pattern == "circuit-breaker" && is_proxy(*group.kind) &&
-         std::ranges::any_of(group.values.calls(), has_breaker)) ||
-        (pattern == "leader-election" && group.kind->store && can_lead(*group.kind) && !is_broker(*group.kind)) ||
-        (pattern == "event-sourcing" && picture::diagrams::domain_of(group) != nullptr && group.kind->store &&
-         !is_view(*group.kind));
+    const bool applies = pattern == group.kind->pattern ||
+                         (pattern == "circuit-breaker" && is_proxy(*group.kind) &&
+                          std::ranges::any_of(group.values.calls(), has_breaker)) ||
+                         (pattern == "leader-election" && group.kind->store && has_own_election(*group.kind) &&
+                          !is_broker(*group.kind)) ||
+                         (pattern == "event-sourcing" && picture::diagrams::domain_of(group) != nullptr &&
+                          group.kind->store && !is_view(*group.kind));
     if (const Pattern* declared = applies ? find_pattern(pattern) : nullptr)
       names.emplace_back(declared->explanation.title.substr(0, declared->explanation.title.find(':')));
   }

@@ -196,7 +196,7 @@ class Design(Builder):
         kind, broker = self.groups[source]["kind"], self.add_broker()
         relay = self.add("relay", "relay", subscribes_to=source, publishes_to=broker, **self.draw_producer(broker))
         if kind in ("service", "database") and self.chance(0.5):
-            self.groups[relay].update(reads="capture", save_every="300ms", confirm_every="300ms",
+            self.groups[relay].update(reads="capture", commit_every="300ms", confirm_every="300ms",
                                       on_missing_offset=self.pick("slot", "latest", "snapshot"),
                                       on_lost_position=self.pick("slot", "snapshot"))
         self.links.append((relay, broker))

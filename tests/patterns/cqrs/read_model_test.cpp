@@ -2,7 +2,7 @@
 #include "patterns/cqrs/read_model.h"
 
 #include "patterns/cqrs/read_model_mutants.h"
-#include "patterns/cqrs/relay.h"
+#include "patterns/cqrs/relay_mutants.h"
 #include "support/measured_run.h"
 #include "support/mutant_run.h"
 
@@ -28,7 +28,7 @@ system:
   front: { kind: query-router, primary: stock, on_stale: WHEN_OLD, calls: { stock: { timeout: 100ms }, page: { timeout: 200ms } } }
   stock: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms, feed: { numbers: at-begin }, deduplicate: true }
   page: { kind: read-model, count: 2, PARTITIONED subscribes_to: stock, workers: 8, service_time: 1ms,
-          projection: { time: exponential mean=3ms }, disk: { sync: uniform 5ms..15ms } }
+          projection: { service_time: exponential mean=3ms }, disk: { sync: uniform 5ms..15ms } }
 faults:
   - { every: 2500ms, crash: stock-1, for: 100ms }
   - { every: 3300ms, crash: page-1, for: 300ms }
@@ -104,7 +104,8 @@ TEST_CASE("a view that loses a change or shows one twice is caught") {
   using Checkpoint = Projector::Checkpoint;
   CHECK(broken<GoesOnBehindHoles>("page", crashes("another")) ==
         Names{"no-lost-writes", "view-matches-source", "all-projected", "copies-agree"});
-  CHECK(broken<WritesItsPositionApart<Checkpoint::before_view>>("page", crashes("another")) ==
+  // With this seed, no later write replaces the lost one.
+  CHECK(broken<WritesItsPositionApart<Checkpoint::before_view>>("page", crashes("another"), false, 2) ==
         Names{"no-lost-writes", "view-matches-source", "all-projected"});
   CHECK(broken<WritesItsPositionApart<Checkpoint::after_view>>("page", crashes("another")) ==
         Names{"view-matches-source"});
@@ -149,21 +150,10 @@ TEST_CASE("relays bring every change of a store to a topic, whoever crashes") {
 
 namespace {
 
-class DropsAChange final : public Relay {
- public:
-  using Relay::Relay;
-
- protected:
-  int copies_of(Context&, const StoredEvent& event) override { return event.key == 3 && event.version == 2 ? 0 : 1; }
-};
-
-class PublishesTwice final : public Relay {
- public:
-  using Relay::Relay;
-
- protected:
-  int copies_of(Context&, const StoredEvent&) override { return 2; }
-};
+int all_but_one(const StoredEvent& event) { return event.key == 3 && event.version == 2 ? 0 : 1; }
+int each_twice(const StoredEvent&) { return 2; }
+using DropsAChange = MiscountingRelay<all_but_one>;
+using PublishesTwice = MiscountingRelay<each_twice>;
 
 class ConfirmsWhatIsNotSaved final : public Relay {
  public:
@@ -219,7 +209,7 @@ TEST_CASE("a relay that duplicates changes is caught by a view that applies them
 }
 
 TEST_CASE("a relay that confirms more than it has saved is caught") {
-  const std::string text = relays("reads: capture, save_every: 1h, confirm_every: 100ms");
+  const std::string text = relays("reads: capture, commit_every: 1h, confirm_every: 100ms");
   CHECK(broken<Relay>("relay", text).empty());
   CHECK(broken<ConfirmsWhatIsNotSaved>("relay", text) == Names{"confirmed-is-checkpointed"});
 }

@@ -3,6 +3,7 @@
 
 #include "parts/data/feed.h"
 #include "parts/data/key_value.h"
+#include "parts/data/log_capture.h"
 #include "parts/events/cqrs_events.h"
 #include "patterns/registry.h"
 #include "scenario/loader.h"
@@ -45,6 +46,11 @@ struct ReadSide {
     fetched.first = first;
     node.receive(kReadSideStore, std::move(fetched));
   }
+  // Delivers these changes, and lets the read model work on each.
+  void project(std::int64_t from, std::int64_t next) {
+    deliver(from, next);
+    for (std::int64_t position = from; position < next; ++position) node.fire("projecting");
+  }
   // Of the fetch that the latest handler sent.
   std::int64_t fetch_position() const {
     const auto fetches = node.sent<Fetch>();
@@ -70,8 +76,7 @@ const std::string kCapturingRelay = "kind: relay, publishes_to: news, reads: cap
 
 TEST_CASE("a read model shows a change only once it is durable") {
   ReadSide view("kind: read-model");
-  view.deliver(0, 2);
-  view.node.fire("projecting");
+  view.project(0, 2);
   CHECK(view.count(cqrs::kProjected) == 0);
   view.node.complete_sync();
   CHECK(view.count(cqrs::kProjected) == 2);
@@ -81,8 +86,7 @@ TEST_CASE("after a crash between its writes, a read model resumes where its chec
   const auto [order, position] =
       GENERATE(table<std::string, std::int64_t>({{"with-view", 2}, {"after-view", 0}, {"before-view", 2}}));
   ReadSide view("kind: read-model, projection: { commit: " + order + " }");
-  view.deliver(0, 2);
-  view.node.fire("projecting");
+  view.project(0, 2);
   view.node.complete_sync();
   view.restart();
   CHECK(view.fetch_position() == position);
@@ -93,8 +97,7 @@ TEST_CASE("a read model stops at a poison change, or skips it") {
   const bool skips = GENERATE(true, false);
   ReadSide view(std::string("kind: read-model, projection: { poison_key: 1, on_failure: ") +
                 (skips ? "skip }" : "block }"));
-  view.deliver(0, 1);
-  view.node.fire("projecting");
+  view.project(0, 1);
   CHECK(view.count(cqrs::kNotShown) == 1);
   if (skips) view.node.complete_sync();
   view.restart();
@@ -107,8 +110,7 @@ TEST_CASE("under random crashes, a read model with an atomic checkpoint applies 
     RandomStream random(seed, "test", "crashes");
     for (std::int64_t position = 0; position < 40;) {
       const std::int64_t next = position + random.between(1, 5);
-      view.deliver(position, next);
-      view.node.fire("projecting");
+      view.project(position, next);
       if (random.chance(0.6)) {
         view.node.complete_sync();
         position = next;

@@ -153,7 +153,7 @@ class RepeatsTransfers final : public EventHandler {
   using EventHandler::EventHandler;
   void on_restart(Context& ctx) override {
     has_restarted_ = true;
-    ctx.storage().write("handler-positions", std::vector<std::int64_t>(), 24);
+    ctx.storage().write("positions", std::vector<std::int64_t>(), 24);
     EventHandler::on_restart(ctx);
   }
   void on_message(Context& ctx, const Envelope& envelope) override {

@@ -31,8 +31,7 @@ class ConsumerTest(ProgramTest):
     def test_only_poison_becomes_a_dead_letter_during_an_outage(self) -> None:
         for kind, source in suite.sample([(kind, source) for kind in STARTS for source in SOURCES], 5):
             with self.subTest(kind=kind, source=source):
-                poison = {"poison_key": 5} if kind == "event-handler" else {"poison_rate": "10%",
-                                                                            "dead_letters_to": "failed"}
+                poison = {"poison_rate": "10%"} | ({} if kind == "event-handler" else {"dead_letters_to": "failed"})
                 settings = {**poison, "retry_backoff": "20ms..50ms"}
                 calm = self.account(kind, source, {**settings, "max_attempts": 2}, [])
                 self.assertGreater(calm["set_aside"], 0)
@@ -47,12 +46,6 @@ class ConsumerTest(ProgramTest):
                                    ("subscriber", {"workers": 4}, "topic")):
             refusal = self.orrery("validate", self.scenario(kind, "service", setting, []), codes=(2,)).stderr
             self.assertIn(f"{next(iter(setting))} applies only to a source of kind {own}", refusal)
-
-    def test_a_transactional_consumer_takes_no_election(self) -> None:
-        settings = {"commit": "with-results", "publishes_to": "failed", "election": {"coordinator": "locks"}}
-        refusal = self.orrery("run", self.scenario("consumer", "broker", settings, []),
-                              "--set", "system.locks={ kind: etcd }", codes=(2,)).stderr
-        self.assertIn("already fences", refusal)
 
     def test_a_consumer_of_a_store_publishes_its_results(self) -> None:
         file = self.scenario("consumer", "service", {"publishes_to": "failed"}, [])

@@ -43,7 +43,7 @@ system:
     start_from: earliest
     commit: COMMIT
     service_time: 10ms
-    poll_max: 20
+    batch: 20
     session: 1s
     heartbeat: 200ms
     max_poll_interval: 3s
@@ -70,7 +70,7 @@ system:
     subscribes_to: orders
     service_time: exponential mean=40ms
     workers: 2
-    max_outstanding: 5
+    max_in_flight: 5
     ack_deadline: 200ms
     max_lease: 0ms
 faults:
@@ -95,7 +95,7 @@ system:
     publishes_to: invoices
     commit: with-results
     service_time: 25ms
-    poll_max: 20
+    batch: 20
     session: 1s
     heartbeat: 200ms
     transaction_timeout: 1500ms
@@ -121,7 +121,7 @@ system:
     subscribes_to: orders
     start_from: FROM
     service_time: 5ms
-    poll_max: 20
+    batch: 20
     session: 1s
     heartbeat: 200ms
     poison_rate: 2%

@@ -4,6 +4,7 @@
 #include "parts/calls/call_events.h"
 #include "parts/calls/policies.h"
 #include "parts/data/key_value.h"
+#include "parts/data/store_copy.h"
 #include "parts/protocol/fence.h"
 #include "patterns/registry.h"
 #include "patterns/strangler_fig/change_capture.h"
@@ -20,6 +21,7 @@ using test::FakeNode;
 using test::FakeRun;
 
 constexpr NodeId kUser{0}, kOne{1}, kOther{2}, kController{3}, kShop{4}, kCart{5}, kCapture{6};
+constexpr NodeId kCaptures[] = {kCapture};
 
 FakeRun nodes() { return FakeRun({"user", "facade-1", "facade-2", "migration", "shop", "cart", "capture"}); }
 
@@ -50,9 +52,9 @@ void know_groups(FakeNode& node) {
   node.ctx.groups["capture"] = {kCapture};
 }
 
-RouteReport report(const Route& route, NodeId capture = kNoNode) {
+RouteReport report(const Route& route, std::span<const NodeId> captures = {}) {
   std::vector<RouteReport::Of> routes{{kCart, route, {}}};
-  return {std::make_shared<const std::vector<RouteReport::Of>>(std::move(routes)), capture};
+  return {std::make_shared<const std::vector<RouteReport::Of>>(std::move(routes)), captures};
 }
 
 // What the latest handler told the facades of the one route.
@@ -118,7 +120,7 @@ TEST_CASE("users change sides when their data are alike") {
   FakeNode node(run, kController, maker<Migration>({{"plan", "10%"}}));
   know_groups(node);
   node.start();
-  for (const NodeId facade : {kOne, kOther}) node.receive(facade, report({}, kCapture));
+  for (const NodeId facade : {kOne, kOther}) node.receive(facade, report({}, kCaptures));
   node.receive(kCapture, Backfilled{1});
   node.fire(kInterval);
   const auto drains = node.sent<Drain>();
@@ -137,7 +139,7 @@ TEST_CASE("a cutover needs a timely report of a small backlog") {
   FakeNode node(run, kController, maker<Migration>({{"plan", "10%"}, {"cutover_max_backlog", "5"}}));
   know_groups(node);
   node.start();
-  for (const NodeId facade : {kOne, kOther}) node.receive(facade, report({}, kCapture));
+  for (const NodeId facade : {kOne, kOther}) node.receive(facade, report({}, kCaptures));
   node.receive(kCapture, Backfilled{1});
   const auto cuts_over = [&](std::int64_t backlog, Duration age) {
     node.fire(kInterval);
@@ -155,7 +157,7 @@ TEST_CASE("a step is put off where the data are not alike in time, and a way bac
   FakeNode node(run, kController, maker<Migration>({{"plan", "10%, retired"}}));
   know_groups(node);
   node.start();
-  for (const NodeId facade : {kOne, kOther}) node.receive(facade, report({}, kCapture));
+  for (const NodeId facade : {kOne, kOther}) node.receive(facade, report({}, kCaptures));
   node.receive(kCapture, Backfilled{1});
   node.fire(kInterval);
   const Route pausing = told(node);
@@ -270,6 +272,28 @@ TEST_CASE("a change is written on condition of the version before it, and as the
   node.receive(kCart, ServiceAnswer{node.sent<ServiceCall>().front().second.from, {AnswerStatus::conflict, 50, 4}});
   CHECK(node.sent<ServiceCall>().empty());
   CHECK(node.ctx.fields.at(kChangesOpen.id()) == 0);
+}
+
+TEST_CASE("a deposit is copied as a deposit, and is never forced over a missing version") {
+  FakeRun run = nodes();
+  FakeNode node(run, kCapture, maker<ChangeCapture>({{"lag", "0ns"}}));
+  know_groups(node);
+  node.start();
+  node.receive(kShop, KeysCopied{0, 0});
+  const StoredEvent event{.what = "deposited", .key = 7, .version = 3, .value = 42, .origin = {kUser, 5}};
+  const auto events = std::make_shared<const std::vector<StoredEvent>>(1, event);
+  node.receive(kShop, Fetched{.from = 0, .next = 1, .end = 1, .events = events, .places = {{0, {}}}});
+  for (const NodeId writer : {kUser, kCapture}) {
+    node.fire(kLag);
+    const ServiceCall call = node.sent<ServiceCall>().at(0).second;
+    CHECK(call.origin.client == writer);
+    CHECK(call.operation.what == Name("deposit"));
+    CHECK(call.operation.value == 42);
+    CHECK(call.operation.expected == 2);
+    node.receive(kCart, ServiceAnswer{call.from, {AnswerStatus::conflict, 10, 1}});
+  }
+  CHECK(std::ranges::count(run.records, kChangeBlocked.id(), &Record::name) == 1);
+  CHECK(node.ctx.fields.at(kChangesOpen.id()) == 1);
 }
 
 TEST_CASE("a change that came while the copy was made is written only where it is not in the copy") {

@@ -6,7 +6,8 @@ from harness import ProgramTest
 Groups = dict[str, str]
 STORE = "{ kind: service, data: key-value, workers: 8, service_time: 1ms }"
 PLAIN = "{ kind: service, workers: 8, service_time: 1ms }"
-VIEW = {"db": STORE, "view": "{ kind: read-model, subscribes_to: db, service_time: 1ms, projection: { time: 25ms } }"}
+VIEW = {"db": STORE,
+        "view": "{ kind: read-model, subscribes_to: db, service_time: 1ms, projection: { service_time: 25ms } }"}
 SPLIT = "db: { carries: writes }, view: { carries: reads }"
 
 

@@ -3,7 +3,7 @@
 
 #include "parts/data/orders.h"
 #include "parts/pubsub/kafka/broker_messages.h"
-#include "patterns/cqrs/relay.h"
+#include "patterns/cqrs/relay_mutants.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
@@ -65,13 +65,9 @@ bool skips_a_message(Context& ctx, const Envelope& envelope, Node& node) {
 }
 
 template <int Copies>
-class MiscountingRelay final : public Relay {
- public:
-  using Relay::Relay;
-
- private:
-  int copies_of(Context& /*ctx*/, const StoredEvent& event) override { return event.key == kUnluckyOrder ? Copies : 1; }
-};
+int copies_of(const StoredEvent& event) {
+  return event.key == kUnluckyOrder ? Copies : 1;
+}
 
 using Maker = std::function<std::unique_ptr<Node>(const NodeKind&, const ParameterValues&)>;
 
@@ -106,14 +102,14 @@ std::string violation(std::string_view group_name, const Maker& make) {
 
 TEST_CASE("a planted bug at each hop of the shop breaks the end-to-end invariant (sampled)", "[slow]") {
   using Catch::Matchers::EndsWith;
-  CHECK(violation("relay", as<MiscountingRelay<1>>()).empty());
+  CHECK(violation("relay", as<MiscountingRelay<copies_of<1>>>()).empty());
   for (const std::string_view hop :
        sample(std::array{"proxy", "front", "facade", "monolith", "orders", "router", "shard"}, 7)) {
     INFO(hop);
     CHECK_THAT(violation(hop, with(confirms_at_once)), EndsWith("confirmed but never stored"));
   }
-  CHECK_THAT(violation("relay", as<MiscountingRelay<0>>()), EndsWith("confirmed but never published"));
-  CHECK_THAT(violation("relay", as<MiscountingRelay<2>>()), EndsWith("a second time"));
+  CHECK_THAT(violation("relay", as<MiscountingRelay<copies_of<0>>>()), EndsWith("confirmed but never published"));
+  CHECK_THAT(violation("relay", as<MiscountingRelay<copies_of<2>>>()), EndsWith("a second time"));
   CHECK_THAT(violation("news", with(corrupts_a_message)), EndsWith("confirmed but never shown"));
   CHECK_THAT(violation("page", with(skips_a_message)), EndsWith("confirmed but never shown"));
 }

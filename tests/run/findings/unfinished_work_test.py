@@ -7,7 +7,7 @@ from harness import ProgramTest
 QUEUE = """
   app: { kind: publisher, publishes_to: jobs, arrivals: constant rate=10/s }
   jobs: { kind: topic }
-  worker: { kind: subscriber, count: 3, subscribes_to: jobs, workers: 8, max_outstanding: 8, service_time: 1s,
+  worker: { kind: subscriber, count: 3, subscribes_to: jobs, workers: 8, max_in_flight: 8, service_time: 1s,
             ack_deadline: 30min }
 """
 LOG = """

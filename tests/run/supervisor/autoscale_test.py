@@ -35,10 +35,10 @@ def consumers(kind: str, lag: int, **source: Any) -> Settings:
                 "bank": {"kind": "command-handler", "store": "source", "data": "accounts"},
                 "source": {"kind": "event-store"}, "app": {**app, "subscribes_to": "source"}}
     if kind == "consumer":
-        app.update(start_from="earliest", poll_max=5)
+        app.update(start_from="earliest", batch=5)
         source = {"kind": "broker", "partitions": 12, "initial_delay": "10ms", **source}
     else:
-        app.update(max_outstanding=5)
+        app.update(max_in_flight=5)
     topic = "source/b" if "topics" in source else "source"
     return {"user": {"kind": "publisher", "publishes_to": topic, **load}, "source": {"kind": "topic", **source},
             "app": {**app, "subscribes_to": topic}}

@@ -182,7 +182,7 @@ class ResourcesTest(ProgramTest):
         for source, consumer in (("topic", {"kind": "subscriber", "service_time": "50ms"}),
                                  ("broker", {"kind": "consumer", "service_time": "50ms"}),
                                  ("broker", {"kind": "event-handler", "service_time": "50ms"}),
-                                 ("broker", {"kind": "read-model", "projection": {"time": "50ms"}})):
+                                 ("broker", {"kind": "read-model", "projection": {"service_time": "50ms"}})):
             for setting in "per_request", "leak":
                 system = {"writer": {"kind": "publisher", "publishes_to": "news",
                                      "arrivals": "burst rate=1000000/s size=5 every=6s"},

@@ -97,10 +97,10 @@ class Explain(ProgramTest):
         finding = self.explain("""{ orrery: 1, title: Import, run_for: 12s, system: {
             user: { kind: client, arrivals: constant rate=40/s, mix: { put: 100% }, calls: { db: { timeout: 1s } } },
             db: { kind: service, data: key-value, workers: 9, service_time: 1ms },
-            view: { kind: read-model, subscribes_to: db, projection: { time: uniform 10ms..20ms } } },
+            view: { kind: read-model, subscribes_to: db, projection: { service_time: uniform 10ms..20ms } } },
             faults: [{ during: 2s..5s, overload: user, factor: 4 }] }""")["findings"][0]
         self.assertIn("events came faster than view processed them", lines(finding, "how")[0]["text"])
-        self.assertIn("projection.time=uniform 2.5ms..5ms", str(lines(finding, "helps")))
+        self.assertIn("projection.service_time=uniform 2.5ms..5ms", str(lines(finding, "helps")))
 
     @suite.slow
     def test_layers_of_retries_are_removed_together(self):

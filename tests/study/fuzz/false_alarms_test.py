@@ -11,7 +11,7 @@ run_for: 5s
 system:
   shop: { kind: publisher, publishes_to: orders, arrivals: poisson rate=10/s }
   orders: { kind: topic }
-  packer: { kind: subscriber, subscribes_to: orders, service_time: 50ms, max_outstanding: 1 }
+  packer: { kind: subscriber, subscribes_to: orders, service_time: 50ms, max_in_flight: 1 }
 accept: [repeated effects at packer]
 expect:
   - { invariants: all }

@@ -13,7 +13,7 @@ runs:
   raft: { scenario: leader-election/first-election }
   ring: { scenario: sharding/first-rebalance, variant: ring }
   modulo: { scenario: sharding/first-rebalance, variant: modulo }
-  cqrs: { scenario: cqrs/first-stale-read, set: { system.read-model.projection.time: 2s } }
+  cqrs: { scenario: cqrs/first-stale-read, set: { system.read-model.projection.service_time: 2s } }
 moments:
   winner: { event: became_leader }
   moved: { event: range_handed_over }
@@ -60,7 +60,7 @@ class LessonFile(ProgramTest):
             "{ring: added.node} at {ring: added.time}": "shard-3 at 3.00 s",
             "{ring: time from start to added + 500ms}": "3.50 s",
             "{cqrs: read.operation} {cqrs: read.outcome} {cqrs: read.version} {cqrs: write.version}": "get ok 0 1",
-            "{cqrs: setting system.read-model.projection.time}": "2 s",
+            "{cqrs: setting system.read-model.projection.service_time}": "2 s",
             "{modulo: setting system.directory.placement}": "modulo",
             "{raft: count crashed}, {raft: all crashed.node}": "0, none",
             "{{literal}}": "{literal}",

@@ -58,7 +58,7 @@ Subscribe LeaseInbox::subscription_of(const Context& ctx, const ParameterValues&
     filter = std::make_shared<const SubscriptionFilter>(SubscriptionFilter::read(text).value());
   return {.group = group,
           .rules = rules,
-          .outstanding_max = values.integer("max_outstanding"),
+          .outstanding_max = values.integer("max_in_flight"),
           .retention = values.duration("retention"),
           .retains_acked = values.boolean("retain_acked"),
           .dead_letters_to = linked_node(ctx, values, "dead_letters_to"),

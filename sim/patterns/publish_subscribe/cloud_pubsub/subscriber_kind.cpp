@@ -34,7 +34,7 @@ const Parameters subscriber_parameters{
      "(Cloud Pub/Sub: filter; SNS: filter policy)",
      described_as("none: has no filter[ on its subscription]")},
     {"delivery", ParameterType::choice, "pull", "pull|push",
-     "Delivery mode. pull: the subscriber limits deliveries with max_outstanding; push: the topic sets the pace, "
+     "Delivery mode. pull: the subscriber limits deliveries with max_in_flight; push: the topic sets the pace, "
      "sending more after successes and fewer after failures. A failed push also pauses the whole subscription for "
      "100ms to 60s, depending on the share of recent failures (push backoff)",
      against(harms::kRepeats, "pull",
@@ -45,7 +45,7 @@ const Parameters subscriber_parameters{
     or_no_limit("unlimited", {"workers", ParameterType::integer, "1", "1..100000",
                               "Number of messages that each instance processes concurrently (Cloud Pub/Sub's Python "
                               "library: 10 threads)"}),
-    {"max_outstanding", ParameterType::integer, "1000", "1..1000000000",
+    {"max_in_flight", ParameterType::integer, "1000", "1..1000000000",
      "Maximum number of unacknowledged messages that each subscriber instance holds (flow control); used only with "
      "`delivery: pull` (Cloud Pub/Sub client libraries: 1000; RabbitMQ: prefetch count)",
      against(harms::kRepeats | harms::kBacklog, "<workers*2>", "accepts up to {0} messages at once")},
@@ -118,14 +118,15 @@ const Parameters subscriber_parameters{
      "two channels on one connection)",
      described_as("acknowledges on the connection of {0}")},
     Consumer::kBeginsAt,
+    FailurePolicy::kPoisonKey,
     FailurePolicy::kPoisonRate,
     FailurePolicy::kOnPoison,
 };
 std::string subscriber_contradiction(const ParameterValues& values) {
   const bool is_pushed = values.word("delivery") == "push";
   const std::int64_t workers = values.integer("workers");
-  if (!is_pushed && !is_unlimited(workers) && workers > values.integer("max_outstanding"))
-    return "workers must not exceed max_outstanding, or some workers are always idle";
+  if (!is_pushed && !is_unlimited(workers) && workers > values.integer("max_in_flight"))
+    return "workers must not exceed max_in_flight, or some workers are always idle";
   if (is_pushed && values.boolean("exactly_once")) return "exactly_once requires delivery: pull";
   if (values.word("late_acks") == "accepted" && (is_pushed || values.boolean("exactly_once")))
     return "late_acks: accepted requires delivery: pull and exactly_once: false";
@@ -158,8 +159,8 @@ std::vector<std::unique_ptr<Checker>> subscriber_checkers(const CheckedGroup& gr
     checkers.push_back(std::make_unique<KeyOrder>(group.nodes, topic, has_own));
     return checkers;
   }
-  checkers.push_back(std::make_unique<DeliveryLimits>(
-      group.nodes, topic, is_pushed ? 0 : group.values->integer("max_outstanding"), has_own));
+  checkers.push_back(std::make_unique<DeliveryLimits>(group.nodes, topic,
+                                                      is_pushed ? 0 : group.values->integer("max_in_flight"), has_own));
   checkers.push_back(std::make_unique<NoSkippedMessages>(group.nodes, topic, has_own));
   return checkers;
 }
@@ -186,12 +187,12 @@ NodeKind subscriber_kind() {
        .consumer = ConsumerRole{.shares_work =
                                     [](const ParameterValues& values) { return values.word("subscription") != "own"; }},
        .orders = calls::orders_with({kSeek}),
-       .main_settings = {"subscribes_to", "service_time", "max_outstanding", "ack_deadline", "max_attempts",
+       .main_settings = {"subscribes_to", "service_time", "max_in_flight", "ack_deadline", "max_attempts",
                          "dead_letters_to", "ordering", "filter"},
        .follows = kSubscriberFollows,
        .count = against(harms::kBacklog, "<count*2>"),
-       .conditions = {{"on_poison", "poison_rate"},
-                      {"max_outstanding max_lease extension_min extension_max", "delivery: pull"}},
+       .conditions = {{"on_poison", "poison_key or poison_rate"},
+                      {"max_in_flight max_lease extension_min extension_max", "delivery: pull"}},
        .risks = {
            {LossCause::discarded, 20, "", "on_poison", "skip", "skipped", "skips a message that it cannot process"},
            {LossCause::gone, 170, "expired", "retention", "", "expired", "limits how long the topic keeps a message",

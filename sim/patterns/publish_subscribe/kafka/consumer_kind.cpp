@@ -45,9 +45,9 @@ const Parameters consumer_parameters{
          "results are published"}),
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
      "Time after which the brokers abort a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
-    {"poll_max", ParameterType::integer, "500", "1..1000000",
+    {"batch", ParameterType::integer, "500", "1..1000000",
      "Maximum number of messages that the consumer takes for processing in one batch (Kafka's max.poll.records: 500)",
-     against(harms::kRepeats, "<poll_max/10>")},
+     against(harms::kRepeats, "<batch/10>")},
     {"max_poll_interval", ParameterType::duration, "5min", "1ms..24h",
      "Time limit for processing one batch of messages; a slower consumer leaves its group. It also limits how long the "
      "group waits for a consumer when partitions are reassigned (Kafka's max.poll.interval.ms: 5min)",
@@ -76,6 +76,7 @@ const Parameters consumer_parameters{
      "read-committed: it does not (Kafka's isolation.level)",
      against(harms::kRepeats, "read-committed")},
     Consumer::kBeginsAt,
+    FailurePolicy::kPoisonKey,
     FailurePolicy::kPoisonRate,
     FailurePolicy::kOnPoison,
     FailurePolicy::kMaxAttempts,
@@ -104,8 +105,6 @@ std::string consumer_contradiction(const ParameterValues& values) {
     return "sequenced_dead_letters requires commit: after";
   if (values.word("commit") == "with-results" && !values.has("publishes_to"))
     return "commit: with-results requires publishes_to, the topic that receives the results";
-  if (values.word("commit") == "with-results" && values.has("election"))
-    return "commit: with-results already fences a consumer that has lost its partitions; remove election";
   return Consumer::contradiction(values);
 }
 
@@ -149,7 +148,7 @@ NodeKind consumer_kind() {
        .events = calls::events_with({kPartitionTaken, kPartitionGivenUp, kMessageBegun, kMessageDone, kResultPublished,
                                      kPollIntervalExceeded, kOffsetOutOfRange, kWorkFailed, kDeadLettered,
                                      kConsumerBlocked, service::kEffectApplied, calls::kPartAnswered, client::kRetried,
-                                     client::kGaveUp, kMessageConfirmed, kOffsetReset}),
+                                     client::kGaveUp, kMessageConfirmed, kOffsetReset, kTransactionAbandoned}),
        .messages = message_types<AskMetadata, FetchMessages, JoinGroup, LeaveGroup, GroupHeartbeat, CommitOffsets,
                                  Produce, TransactionRequest, ServiceCall>(),
        .make = [](const ParameterValues& values) { return std::make_unique<Consumer>(values, make_inbox<GroupInbox>); },
@@ -163,7 +162,7 @@ NodeKind consumer_kind() {
                          "dead_letters_to"},
        .follows = kConsumerFollows,
        .count = against(harms::kBacklog, "<count*2>"),
-       .conditions = {{"on_poison", "poison_rate"}, {"commit_every checkpoint_on_stop", "commit: after"}},
+       .conditions = {{"on_poison", "poison_key or poison_rate"}, {"commit_every checkpoint_on_stop", "commit: after"}},
        .risks = {
            {LossCause::discarded, 20, "", "on_poison", "skip", "skipped", "skips a message that it cannot process"},
 

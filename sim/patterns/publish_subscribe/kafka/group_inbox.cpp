@@ -35,7 +35,7 @@ GroupInbox::GroupInbox(const ParameterValues& values)
       heartbeat_(values.duration("heartbeat")),
       poll_interval_max_(values.duration("max_poll_interval")),
       request_timeout_(values.duration("request_timeout")),
-      poll_max_(values.integer("poll_max")),
+      batch_max_(values.integer("batch")),
       isolation_(values.word("isolation") == "read-committed" ? Isolation::read_committed
                                                               : Isolation::read_uncommitted),
       failure_policy_(FailurePolicy::of(values)),
@@ -98,13 +98,13 @@ void GroupInbox::fetch_all(Context& ctx) {
 // It fetches ahead while it works, up to a batch for each partition.
 void GroupInbox::fetch(Context& ctx, std::int32_t partition) {
   Owned& owned = owned_.at(partition);
-  if (owned.question != 0 || static_cast<std::int64_t>(owned.messages.size()) >= poll_max_) return;
+  if (owned.question != 0 || static_cast<std::int64_t>(owned.messages.size()) >= batch_max_) return;
   const NodeId leader = view_.leader_of(partition);
   if (leader == kNoNode) return view_.refresh(ctx);
   owned.question = ++last_number_;
   owned.asked = ctx.clock();
   owned.leader = leader;
-  ctx.send(leader, FetchMessages{owned.question, partition, owned.fetched, poll_max_, isolation_});
+  ctx.send(leader, FetchMessages{owned.question, partition, owned.fetched, batch_max_, isolation_});
 }
 
 void GroupInbox::on_fetched(Context& ctx, const FetchedMessages& fetched) {
@@ -146,7 +146,7 @@ void GroupInbox::poll(Context& ctx) {
   if (must_join_ && membership_ != Membership::joining) return join(ctx);
   polled_ = ctx.clock();
   for (auto& [partition, owned] : owned_) {
-    while (!owned.messages.empty() && static_cast<std::int64_t>(batch_.size()) < poll_max_) {
+    while (!owned.messages.empty() && static_cast<std::int64_t>(batch_.size()) < batch_max_) {
       batch_.push_back({partition, std::move(owned.messages.front())});
       owned.messages.pop_front();
       owned.position = batch_.back().message.offset + 1;
@@ -189,7 +189,7 @@ void GroupInbox::on_failed(Context& ctx, Receipt, const Failure& failure) {
 
 void GroupInbox::on_retry(Context& ctx, Receipt) { note(ctx, kMessageBegun, batch_.front()); }
 
-void GroupInbox::on_publishing(Context& ctx, Receipt) {
+void GroupInbox::on_pending(Context& ctx, Receipt) {
   published_.push_back(pop_batch());
   begin_next(ctx);
 }
@@ -202,8 +202,7 @@ GroupInbox::Work GroupInbox::pop_batch() {
 }
 
 void GroupInbox::finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) {
-  if (activity_ != Activity::taken || receipt != last_receipt_)
-    return on_result(ctx, receipt, verdict == Verdict::done);
+  if (activity_ != Activity::taken || receipt != last_receipt_) return on_result(ctx, receipt);
   if (verdict == Verdict::block) {
     ctx.record(kConsumerBlocked, event.origin.client, event.origin.operation, attempts_);
     activity_ = Activity::blocked;
@@ -226,14 +225,10 @@ void GroupInbox::finish(Context& ctx, Receipt receipt, const StoredEvent& event,
   begin_next(ctx);
 }
 
-void GroupInbox::on_result(Context& ctx, Receipt receipt, bool is_written) {
+void GroupInbox::on_result(Context& ctx, Receipt receipt) {
   const auto found = std::ranges::find(published_, receipt, &Work::receipt);
   const Work work = std::move(*found);
   published_.erase(found);
-  if (!is_written) {
-    batch_.push_back(work);
-    return begin_next(ctx);
-  }
   note(ctx, kMessageDone, work);
   if (published_.empty() && batch_.empty() && !is_busy() && !commits_first() && !committing_) begin_next(ctx);
 }

@@ -39,7 +39,7 @@ class GroupInbox : public Inbox, private pubsub::ProducerOwner {
   std::optional<Taken> take(Context& ctx) override;
   void on_failed(Context& ctx, Receipt receipt, const Failure& failure) override;
   void on_retry(Context& ctx, Receipt receipt) override;
-  void on_publishing(Context& ctx, Receipt receipt) override;
+  void on_pending(Context& ctx, Receipt receipt) override;
   void finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) override;
   void settle(Context& ctx) override;
   bool publishes_results() const override { return commits_with_results(); }
@@ -101,7 +101,7 @@ class GroupInbox : public Inbox, private pubsub::ProducerOwner {
   void begin_next(Context& ctx);
   void abandon_batch(Context& ctx);
   Work pop_batch();
-  void on_result(Context& ctx, Receipt receipt, bool is_written);
+  void on_result(Context& ctx, Receipt receipt);
   IdempotencyKey effect_of(const StoredEvent& event) const;
   void note(Context& ctx, Name event, const Work& work);
 
@@ -117,7 +117,7 @@ class GroupInbox : public Inbox, private pubsub::ProducerOwner {
   const Duration commit_every_;
   const pubsub::GroupCoordinator::Settings group_settings_;
   const Duration heartbeat_, poll_interval_max_, request_timeout_;
-  const std::int64_t poll_max_;
+  const std::int64_t batch_max_;
   const pubsub::Isolation isolation_;
   const FailurePolicy failure_policy_;
   std::optional<pubsub::Producer> transactional_;

@@ -191,6 +191,7 @@ void GroupInbox::leave_group(Context& ctx, bool tells_coordinator) {
 
 // What is not committed is left to the next leader.
 void GroupInbox::leave(Context& ctx) {
+  if (transactional_ && !published_.empty()) ctx.record(kTransactionAbandoned, kNoNode, std::ssize(published_));
   leave_group(ctx, true);
   batch_.clear();
   settle(ctx);

@@ -7,7 +7,6 @@
 
 #include "parts/calls/spans.h"
 #include "parts/clients/client_events.h"
-#include "parts/clients/workload.h"
 #include "parts/data/journal.h"
 #include "parts/protocol/service_events.h"
 #include "parts/pubsub/broker_events.h"
@@ -91,8 +90,6 @@ std::string MqttClient::contradiction(const ParameterValues& values) {
     return fmt::format("topic: '{}' must not be empty or contain the wildcards + and #", topic);
   if (filter != "none" && !is_valid_filter(filter))
     return fmt::format("filter: '{}' is invalid: + must be a whole level, and # must be the whole last level", filter);
-  if (const std::string_view form = values.form("arrivals").name; form == "closed" || form == "sessions")
-    return fmt::format("an mqtt-client does not support arrivals: {}; use open-loop arrivals, such as poisson", form);
   if (values.boolean("retain") && topic == "none") return "retain requires a topic";
   if (values.boolean("announces") && topic == "none") return "announces requires a topic";
   return {};
@@ -103,7 +100,7 @@ MqttClient::MqttClient(const ParameterValues& values)
       qos_(static_cast<std::int32_t>(values.integer("qos"))),
       announces_(values.boolean("announces")),
       topic_(values.word("topic")) {
-  if (topic_ != "none" && !announces_) arrivals_.emplace(values.form("arrivals"));
+  if (topic_ != "none" && !announces_) pacer_.emplace(values.form("arrivals"));
 }
 
 void MqttClient::on_start(Context& ctx) {
@@ -112,7 +109,7 @@ void MqttClient::on_start(Context& ctx) {
   client_ = name == "shared" ? index(ctx.peers().front()) : index(ctx.self());
   if (name == "new") client_ += (ctx.clock().nanoseconds() / 1'000'000 + 1) << 32;
   serial_ = ctx.clock().nanoseconds();
-  if (arrivals_) await_arrival(ctx);
+  if (pacer_) pacer_->start(ctx);
 
   MqttConnection::Settings settings;
   settings.broker = ctx.group(values_.word("connects_to")).front();
@@ -141,12 +138,11 @@ void MqttClient::on_message(Context& ctx, const Envelope& envelope) {
 }
 
 void MqttClient::on_timer(Context& ctx, TimerId timer) {
-  if (timer == arrival_) return publish_next(ctx);
+  if (pacer_ && pacer_->on_timer(ctx, timer)) return publish_next(ctx);
   connection_.on_timer(ctx, timer);
 }
 
 void MqttClient::on_stop(Context& ctx) {
-  ctx.cancel_timer(arrival_);
   if (announces_) connection_.publish(ctx, announcement(false), 0);
   disconnect_if_drained(ctx);
 }
@@ -161,14 +157,10 @@ void MqttClient::on_connected(Context& ctx) {
   if (announces_ && !ctx.is_stopping()) connection_.publish(ctx, announcement(true), 0);
 }
 
-void MqttClient::await_arrival(Context& ctx) {
-  arrival_ = ctx.set_timer(client::kArrival, arrivals_->next(ctx.random(workload::kArrival), ctx.load()));
-}
-
 void MqttClient::publish_next(Context& ctx) {
-  await_arrival(ctx);
   StoredEvent message{.what = kPublish, .key = static_cast<std::int64_t>(ctx.position()) + 1, .value = ++serial_};
   const OperationNumber operation = ctx.invoke(kPublish, message.key, serial_);
+  if (pacer_) pacer_->on_begun(ctx, operation);
   message.origin = spans::origin_of(ctx, operation);
   message.effect = idempotency_key(message.origin);
   journal(ctx).published(ctx.self(), message, ctx.group(values_.word("connects_to")).front(), topic_);
@@ -178,7 +170,9 @@ void MqttClient::publish_next(Context& ctx) {
 
 // An announcement has ticket 0: it is no operation.
 void MqttClient::on_published(Context& ctx, std::uint64_t ticket, Outcome outcome) {
-  if (ticket != 0) ctx.complete(static_cast<OperationNumber>(ticket), outcome);
+  if (ticket == 0 || !pacer_) return;
+  ctx.complete(static_cast<OperationNumber>(ticket), outcome);
+  pacer_->on_end(ctx, static_cast<OperationNumber>(ticket));
 }
 
 void MqttClient::on_delivery(Context& ctx, const MqttPublish& publish) {

@@ -14,7 +14,7 @@
 
 #include "base/core/node.h"
 #include "base/core/parameters.h"
-#include "parts/clients/arrivals.h"
+#include "parts/clients/pacer.h"
 #include "parts/pubsub/mqtt/mqtt_connection.h"
 
 namespace orrery {
@@ -36,6 +36,9 @@ class MqttClient : public Node, private pubsub::MqttConnection::Owner {
   bool audit(Context& ctx, Audit& audit) override;
   void on_reset(Context& ctx, NodeId peer) override { connection_.on_reset(ctx, peer); }
   void on_stop(Context& ctx) override;
+  void on_load_changed(Context& ctx, double before) override {
+    if (pacer_) pacer_->on_load_changed(ctx, before);
+  }
   bool has_drained() const override { return connection_.is_closed(); }
 
  protected:
@@ -50,7 +53,6 @@ class MqttClient : public Node, private pubsub::MqttConnection::Owner {
   void on_released(pubsub::PacketId id) override { received_.erase(id); }
   void on_published(Context& ctx, std::uint64_t ticket, Outcome outcome) override;
 
-  void await_arrival(Context& ctx);
   void publish_next(Context& ctx);
   void disconnect_if_drained(Context& ctx);
   pubsub::Publication announcement(bool is_online) const;
@@ -59,13 +61,12 @@ class MqttClient : public Node, private pubsub::MqttConnection::Owner {
   const std::int32_t qos_;
   const bool announces_;
   std::string topic_;
-  std::optional<OpenLoop> arrivals_;
+  std::optional<Pacer> pacer_;  // unless it only subscribes or announces
 
   pubsub::MqttConnection connection_{*this};
   pubsub::ClientId client_ = 0;
   std::set<pubsub::PacketId> received_;  // of QoS 2, until they are released
   std::int64_t serial_ = 0;
-  TimerId arrival_;
 };
 
 }  // namespace orrery

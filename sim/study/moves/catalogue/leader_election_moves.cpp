@@ -23,7 +23,10 @@ bool reaches_fence(const GroupSpec& group) {
 bool can_hand_over(const GroupSpec& group) {
   // Their brokers already give the work of a failed instance to another.
   if (group.kind->name == "consumer" || group.kind->name == "subscriber") return false;
-  if (const GroupSpec* source = event_source(group.values); source != nullptr && !can_replay(*source)) return false;
+  // Every instance of a read model can answer, and a change capture delays only the migration.
+  const GroupSpec* source = event_source(group.values);
+  if (is_view(*group.kind) || (group.kind->consumer && source == nullptr)) return false;
+  if (source != nullptr && !can_replay(*source)) return false;
   if (group.kind->name == "relay") return !group.values.has("confirm_every");
   return group.kind->name != "event-handler" || !group.values.boolean("sequenced_dead_letters");
 }

@@ -5,6 +5,7 @@
 
 #include "base/core/value_text.h"
 #include "parts/data/machines.h"
+#include "parts/events/failure_policy.h"
 #include "parts/kit/store_operations.h"
 #include "scenario/document/yaml_nodes.h"
 #include "study/moves/rewiring.h"
@@ -136,7 +137,7 @@ std::vector<Change> add_dead_letters(const Site& site) {
     edit.set(consumer, "dead_letters_to",
              edit.add(consumer.name + "-dead-letters", *event_source(values), "{ kind: topic }"));
   if (!is_redelivered && values.integer("max_attempts") == 0) edit.set(consumer, "max_attempts", "3");
-  if (parks && values.has("poison_key") && values.word("on_poison") != "dead-letter")
+  if (parks && FailurePolicy::of(values).has_poison() && values.word("on_poison") != "dead-letter")
     edit.set(consumer, "on_poison", "dead-letter");
   for (const std::string_view setting : {"on_failure", "restart_after"})
     if (const std::string_view usual = values.declared().find(setting)->default_text; values.text(setting) != usual)

@@ -296,7 +296,7 @@ struct ProjectionCards {
   // A view is a queue with one worker.
   void say_capacity(const std::string& name, std::int64_t behind) const {
     const std::optional<run_file::Event> then = out.run.file.event(out.earlier);
-    const double each = group.values.distribution("projection.time").mean();
+    const double each = group.values.distribution("projection.service_time").mean();
     if (!then || then->record.time >= out.frame.time || each <= 0) return;
     const double rate = static_cast<double>(model.changes(now) - model.changes(out.earlier)) /
                         (out.frame.time - then->record.time).seconds();
@@ -305,7 +305,8 @@ struct ProjectionCards {
       return;
     const std::string rates =
         fmt::format("it can apply {}, and about {} arrive", phrase::rate(1 / each), phrase::rate(rate));
-    const bool is_exponential = group.values.text("projection.time").starts_with("exponential") && rate * each < 1;
+    const bool is_exponential =
+        group.values.text("projection.service_time").starts_with("exponential") && rate * each < 1;
     const std::string detail = is_exponential ? ". An M/M/1 queue predicts a lag of " +
                                                     phrase::duration(Duration::from_seconds(1 / (1 / each - rate)))
                                               : ": " + rates;

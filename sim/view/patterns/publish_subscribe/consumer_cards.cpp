@@ -6,6 +6,7 @@
 #include "base/text/percent.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/events/event_sourcing_events.h"
+#include "parts/events/failure_policy.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
 #include "parts/pubsub/mqtt/mqtt_events.h"
@@ -30,10 +31,10 @@ struct ConsumerCards {
   const std::vector<std::int32_t> partitions = partitions_at(model, now);
   const bool has_offsets = model.protocol() == TopicModel::Protocol::offsets;
   const bool keeps_letters = group.linked(LinkType::dead_letters) != nullptr;
-  const std::string failing =
-      (group.kind->name == "consumer" || group.kind->name == "subscriber") && group.values.number("poison_rate") > 0
-          ? "poison message"
-          : "failing message";
+  const std::string failing = (group.kind->name == "consumer" || group.kind->name == "subscriber") &&
+                                      FailurePolicy::of(group.values).has_poison()
+                                  ? "poison message"
+                                  : "failing message";
 
   std::string lost_text() const {
     return subscription.lost_qualifier(now) + counted(subscription.lost(now), "message");

@@ -261,7 +261,9 @@ class MigrationPanel final : public PanelSource {
     if (route.data.empty()) return text;
     const view::RouteData data = route.dataAt(time);
     if (data.copied < 1) text += fmt::format("; {} backfilled", percent(data.copied));
-    if (data.differing > 0) text += fmt::format("; {} entities differ between the two systems", data.differing);
+    if (data.differing > 0)
+      text += fmt::format("; {} {} between the two systems", data.differing,
+                          data.differing == 1 ? "entity differs" : "entities differ");
     return text;
   }
 

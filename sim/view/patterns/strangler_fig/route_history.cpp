@@ -1,6 +1,7 @@
 #include "view/patterns/strangler_fig/route_history.h"
 
 #include "parts/calls/call_events.h"
+#include "parts/protocol/service_events.h"
 #include "parts/protocol/store_events.h"
 #include "patterns/strangler_fig/strangler_events.h"
 #include "view/patterns/recording_groups.h"
@@ -177,10 +178,9 @@ void RouteHistory::setRoute(std::size_t route, const Record& record) {
                          std::exchange(reasons_[route], {})});
 }
 
-std::optional<std::size_t> RouteHistory::routeOfData(const Record& record) const {
+std::optional<std::size_t> RouteHistory::routeOfData(const Record& record, const std::optional<Commit>& write) const {
   const RoutedStores& stores = sides_->stores();
-  if (const auto write = reported_write(record); write && stores.place_of(record.node) && write->entity >= 0)
-    return stores.route_of(write->entity);
+  if (write && stores.place_of(record.node) && write->entity >= 0) return stores.route_of(write->entity);
   if ((record.name == kChangeCopied.id() || record.name == kChangeSkipped.id()) && record.a >= 0)
     return stores.route_of(record.a);
   if (record.name == store::kPartCopied.id() || record.name == kBatchBackfilled.id())
@@ -199,10 +199,11 @@ void RouteHistory::followData(const Record& record) {
       for (const std::int64_t entity : sides_->entities(route)) compare(entity);
       keepData(route, record.time);
     }
-  const auto route = routeOfData(record);
+  const auto write = writes_.follow(record);
+  const auto route = routeOfData(record, write);
   if (!route || *route >= data_.size()) return;
   Data& data = data_[*route];
-  if (const auto write = reported_write(record)) compare(write->entity);
+  if (write) compare(write->entity);
   if (record.name == kChangeCopied.id() || record.name == kChangeSkipped.id()) compare(record.a);
   if (record.name == store::kPartCopied.id() || record.name == kBatchBackfilled.id())
     data.copied = static_cast<double>(record.a) / static_cast<double>(record.b);
@@ -234,6 +235,7 @@ bool RouteHistory::readOn(std::size_t count) {
   if (!feed_) {
     using enum RecordKind;
     std::vector<Name> names = sides_ ? CommitHistory::write_and_recovery_events() : std::vector<Name>();
+    if (sides_) names.push_back(service::kEffectApplied);
     names.insert(names.end(), std::begin(kRead), std::end(kRead));
     feed_.emplace(file_, names, std::vector{crashed, restarted, paused, resumed});
   }

@@ -110,7 +110,7 @@ class RouteHistory {
   void followFacade(const Record& record);
   void setRoute(std::size_t route, const Record& record);
   // Of an event that changes data, or how they are compared.
-  std::optional<std::size_t> routeOfData(const Record& record) const;
+  std::optional<std::size_t> routeOfData(const Record& record, const std::optional<Commit>& write) const;
   void followData(const Record& record);
   void compare(std::int64_t entity);
   void keepData(std::size_t route, Instant now);
@@ -127,6 +127,7 @@ class RouteHistory {
   std::vector<bool> areFacades_;                    // by node
   std::set<NodeId> captures_;                       // those that the facade names
   std::unique_ptr<strangler::BothSides> sides_;     // where data are kept alike
+  WritesWithOrigin writes_;
   std::vector<Data> data_;                          // by route
 };
 

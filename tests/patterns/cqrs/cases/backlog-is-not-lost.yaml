@@ -7,8 +7,8 @@ system:
   orders: { kind: service, data: key-value, workers: 8, service_time: 1ms, deduplicate: true }
   relay: { kind: relay, subscribes_to: orders, publishes_to: news }
   news: { kind: broker }
-  page: { kind: read-model, subscribes_to: news, projection: { time: 100ms } }
-  direct: { kind: read-model, subscribes_to: orders, projection: { time: 100ms } }
+  page: { kind: read-model, subscribes_to: news, projection: { service_time: 100ms } }
+  direct: { kind: read-model, subscribes_to: orders, projection: { service_time: 100ms } }
 faults:
   - { at: 5s, kill: relay }
 expect:

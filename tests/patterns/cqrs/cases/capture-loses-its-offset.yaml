@@ -4,7 +4,7 @@ run_for: 8s
 system:
   user: { kind: client, arrivals: constant rate=20/s, keys: uniform items=10, mix: { put: 100% }, calls: { db: { timeout: 1s, balance: leader } } }
   db: { kind: service, data: key-value }
-  capture: { kind: relay, subscribes_to: db, publishes_to: news, reads: capture, save_every: 500ms, confirm_every: 500ms }
+  capture: { kind: relay, subscribes_to: db, publishes_to: news, reads: capture, commit_every: 500ms, confirm_every: 500ms }
   news: { kind: broker }
 faults:
   - { during: 3s..5s, crash: capture, disk: lose }

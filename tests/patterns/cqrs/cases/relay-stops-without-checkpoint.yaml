@@ -4,7 +4,7 @@ run_for: 15s
 system:
   user: { kind: client, arrivals: burst size=5 rate=10/s every=8s, mix: { put: 100% }, calls: { orders: { timeout: 1s } } }
   orders: { kind: service, data: key-value }
-  relay: { kind: relay, subscribes_to: orders, publishes_to: bus, reads: capture, save_every: 1h }
+  relay: { kind: relay, subscribes_to: orders, publishes_to: bus, reads: capture, commit_every: 1h }
   bus: { kind: broker }
 variants:
   - { id: stop, set: { faults.deploy: { at: 10s, stop: relay, for: 1s } } }

@@ -4,7 +4,7 @@ run_for: 5s
 system:
   app: { kind: client, arrivals: poisson rate=100/s, keys: uniform items=10, mix: { put: 100% }, calls: { db: { timeout: 1s } } }
   db: { kind: database }
-  dispatcher: { kind: relay, count: 2, subscribes_to: db, publishes_to: kafka, batch: 5, time: 5ms, shares: messages }
+  dispatcher: { kind: relay, count: 2, subscribes_to: db, publishes_to: kafka, batch: 5, service_time: 5ms, shares: messages }
   kafka: { kind: broker, initial_delay: 0ms }
   reader: { kind: consumer, subscribes_to: kafka, start_from: earliest }
   view: { kind: read-model, subscribes_to: kafka }

@@ -5,7 +5,7 @@ system:
   user: { kind: client, arrivals: constant rate=30/s, keys: uniform items=10, mix: { put: 100% },
           calls: { db: { timeout: 200ms, balance: leader, retry: { max_attempts: 10, backoff: 20ms..200ms } } } }
   db: { kind: database, count: 2, log: { record_size: 1KiB, keep: 40KiB, disk: 100KiB }, deduplicate: true }
-  capture: { kind: relay, subscribes_to: db, publishes_to: news, reads: capture, on_lost_position: snapshot, save_every: 200ms }
+  capture: { kind: relay, subscribes_to: db, publishes_to: news, reads: capture, on_lost_position: snapshot, commit_every: 200ms }
   news: { kind: broker }
 faults:
   - { during: 1s..6s, crash: capture }

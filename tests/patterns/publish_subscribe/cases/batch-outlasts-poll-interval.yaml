@@ -14,14 +14,14 @@ system:
     subscribes_to: broker
     start_from: earliest
     service_time: 50ms
-    poll_max: 100
+    batch: 100
     max_poll_interval: 3s
     heartbeat: 500ms
 faults:
   - { id: backlog, at: 10s, start: sync-1 }
 variants:
   - { id: incident, title: Batches of 100 in 3 s, set: {} }
-  - { id: small-batches, title: Batches of 20, set: { system.sync.poll_max: 20 } }
+  - { id: small-batches, title: Batches of 20, set: { system.sync.batch: 20 } }
   - { id: long-interval, title: An interval of 10 s, set: { system.sync.max_poll_interval: 10s } }
 expect:
   - { invariants: all }

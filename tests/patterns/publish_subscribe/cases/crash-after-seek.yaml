@@ -4,7 +4,7 @@ run_for: 60s
 system:
   news: { kind: topic }
   shop: { kind: publisher, publishes_to: news, arrivals: poisson rate=20/s }
-  mailer: { kind: subscriber, subscribes_to: news, exactly_once: true, service_time: 20ms, max_outstanding: 5 }
+  mailer: { kind: subscriber, subscribes_to: news, exactly_once: true, service_time: 20ms, max_in_flight: 5 }
 faults:
   - { at: 20s, seek: mailer, back: 15s }
   - { at: 21s, crash: news, for: 1s }

@@ -4,7 +4,7 @@ run_for: 30s
 system:
   shop: { kind: publisher, publishes_to: news, arrivals: constant rate=5/s }
   news: { kind: topic }
-  mailer: { kind: subscriber, subscribes_to: news, exactly_once: true, ack_deadline: 20s, service_time: 2s, workers: 12, max_outstanding: 12 }
+  mailer: { kind: subscriber, subscribes_to: news, exactly_once: true, ack_deadline: 20s, service_time: 2s, workers: 12, max_in_flight: 12 }
 faults:
   - { at: 5s, kill: mailer, for: 100ms }
 expect:

@@ -29,7 +29,7 @@ system:
     heartbeat: 300ms
     request_timeout: 2s
     service_time: 30ms
-    poll_max: 20
+    batch: 20
     isolation: read-committed
 nemesis: { profile: hostile, during: 5s..45s, of: news }
 expect:

@@ -31,7 +31,7 @@ system:
     metadata_age: 3s
     request_timeout: 2s
     service_time: 30ms
-    poll_max: 20
+    batch: 20
     commit: with-results
     publishes_to: results
     transaction_timeout: 3s

@@ -4,7 +4,7 @@ run_for: 30s
 system:
   shop: { kind: publisher, publishes_to: news, arrivals: constant rate=10/s, keys: uniform items=20 }
   news: { kind: topic }
-  slow: { kind: subscriber, subscribes_to: news, service_time: 200ms, max_outstanding: 1, retention: 5s }
+  slow: { kind: subscriber, subscribes_to: news, service_time: 200ms, max_in_flight: 1, retention: 5s }
   refusing: { kind: subscriber, subscribes_to: news, delivery: push, poison_rate: 100% }
   ordered: { kind: subscriber, count: 2, subscribes_to: news, delivery: push, ordering: true, service_time: 50ms }
   replayed: { kind: subscriber, subscribes_to: news, retention: 5s }

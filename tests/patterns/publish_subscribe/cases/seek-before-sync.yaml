@@ -4,7 +4,7 @@ run_for: 5s
 system:
   news: { kind: topic }
   shop: { kind: publisher, publishes_to: news, arrivals: poisson rate=500/s }
-  mailer: { kind: subscriber, subscribes_to: news, exactly_once: true, max_outstanding: 5 }
+  mailer: { kind: subscriber, subscribes_to: news, exactly_once: true, max_in_flight: 5 }
 faults:
   - { at: 2s, seek: mailer, back: 1s }
 expect:

@@ -1,4 +1,4 @@
-# refused: one node of kind
+# refused: add an `election`
 orrery: 1
 title: Two change captures copy each other's writes
 run_for: 1s
