@@ -101,7 +101,7 @@ ChangeCapture::ChangeCapture(const ParameterValues& values)
 
 void ChangeCapture::on_start(Context& ctx) {
   calls_.start(ctx);
-  ctx.storage().write(kBackfilledCell, backfilled_, sizeof(backfilled_));
+  ctx.storage().write(kBackfilledCell, backfilled_, sizeof(std::int64_t));
   on_leadership_changed(ctx);
 }
 
@@ -208,7 +208,7 @@ void ChangeCapture::backfill(Context& ctx) {
 void ChangeCapture::end_backfill(Context& ctx, std::int64_t position) {
   ctx.record(kBackfilled, changes_->server(++backfilled_), position);
   changes_->release(ctx, position);
-  ctx.storage().write(kBackfilledCell, backfilled_, sizeof(backfilled_));
+  ctx.storage().write(kBackfilledCell, backfilled_, sizeof(std::int64_t));
   ready_kept_ = ctx.storage().sync();
   batches_.reset();
   backfill(ctx);
