@@ -84,7 +84,7 @@ system:
     session: 1s
     calls:
       controller: { timeout: 200ms, balance: leader }
-  page: { kind: read-model, subscribes_to: news, workers: 8, service_time: 1ms, projection: { repeated: ignored } }
+  page: { kind: read-model, subscribes_to: news, workers: 8, service_time: 1ms, projection: { idempotent: true } }
 
 show: { hide: [viewer, migration, directory, controller], picture: nodes }
 

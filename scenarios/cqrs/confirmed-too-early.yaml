@@ -21,7 +21,7 @@ system:
   orders: { kind: service, data: key-value, workers: 8, service_time: 1ms }
   capture: { kind: relay, subscribes_to: orders, publishes_to: news, reads: capture, commit_every: 5s, confirm_every: 1s }
   news: { kind: broker }
-  page: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }
+  page: { kind: read-model, subscribes_to: news, projection: { idempotent: true } }
 
 variants:
   - { id: published, title: Confirm the published position, set: { system.capture.confirms: published } }

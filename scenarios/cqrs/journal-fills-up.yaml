@@ -20,7 +20,7 @@ system:
   orders: { kind: service, data: key-value, workers: 8, service_time: 1ms }
   capture: { kind: relay, subscribes_to: orders, publishes_to: news, reads: capture, confirm_every: 1s }
   news: { kind: broker }
-  search: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }
+  search: { kind: read-model, subscribes_to: news, projection: { idempotent: true } }
 
 faults:
   - { id: weekend, at: 10s, crash: capture-1, for: 30s }

@@ -27,8 +27,8 @@ faults:
   - { every: 9s, crash: messenger-1, for: 500ms }
 
 variants:
-  - { id: adds, title: Apply every message, set: { system.page.projection.repeated: taken } }
-  - { id: knows, title: Deduplicate by version, set: { system.page.projection.repeated: ignored } }
+  - { id: adds, title: Apply every message, set: { system.page.projection.idempotent: false } }
+  - { id: knows, title: Deduplicate by version, set: { system.page.projection.idempotent: true } }
 
 expect:
   - { invariants: view-matches-source, is: violated, variant: adds }

@@ -11,6 +11,7 @@
 #include "parts/consumer/consumer.h"
 #include "parts/consumer/reader_inbox.h"
 #include "parts/election/elected_node.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/events/topic_links.h"
@@ -55,10 +56,9 @@ NodeKind for_other_sources(NodeKind kind, std::string_view own_broker) {
   kind.fields = {
       kReading,     kPosition, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed,
       cqrs::kBehind};
-  kind.events =
-      calls::events_with({kEventHandled, kActedOn, kHandlerSubscribed, kEventRetried, kEventParked, kEventsMissed,
-                          kHandlerBlocked, kEventFinished, calls::kPartAnswered, service::kEffectApplied,
-                          service::kErrorAnswered, client::kRetried, client::kGaveUp, pubsub::kMessageConfirmed});
+  kind.events = consuming::events_with(
+      calls::events_with({consuming::kSubscribed, kEventsMissed, calls::kPartAnswered, service::kEffectApplied,
+                          service::kErrorAnswered, client::kRetried, client::kGaveUp, pubsub::kMessageConfirmed}));
   kind.orders = calls::orders_with({});
   kind.make = [](const ParameterValues& values) { return std::make_unique<Consumer>(values, make_reader_inbox); };
   kind.make_checkers = [](const CheckedGroup& group) {

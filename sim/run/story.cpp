@@ -343,7 +343,7 @@ void Story::tell_event(const Record& record) {
   if (least_ == Weight::story && record.time == Instant::start() && record.name == deployment::kReady.id()) return;
   const Record* origin = info_->recent->origin(record);
   const auto gap_text = [&](std::string_view gap) -> std::optional<std::string> {
-    if (gap == "a" || gap == "op") return fmt::format("{}", record.a);
+    if (gap == "a" || (gap == "op" && record.a != 0)) return fmt::format("{}", record.a);
     if (gap == "b") return fmt::format("{}", record.b);
     if (gap == "c" || gap == "version") return fmt::format("{}", record.c);
     if (gap == "link") return std::string(name(as_name(record.a)));

@@ -77,7 +77,7 @@ def counted(run):
     succeeded = {number for number, in run.execute(
         "SELECT number FROM operations JOIN nodes ON id = node WHERE outcome = 'ok' AND \"group\" = 'user'")}
     finished = [number for number, in run.execute(
-        "SELECT a FROM log WHERE node LIKE 'worker%' AND name IN ('effect_applied', 'message_done')")]
+        "SELECT a FROM log WHERE node LIKE 'worker%' AND name = 'message_done'")]
     return {"handled": len(finished), "reprocessed": len(finished) - len(set(finished)),
             "lost_messages": len(succeeded - set(finished))}
 

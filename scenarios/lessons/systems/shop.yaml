@@ -61,7 +61,7 @@ system:
     disk: { sync: 100us }
   relay: { kind: relay, subscribes_to: shard, reads: capture, publishes_to: broker, request_timeout: 500ms }
   broker: { kind: broker, partitions: 1, initial_delay: 100ms }
-  page: { kind: read-model, subscribes_to: broker, projection: { service_time: 300ms, repeated: ignored } }
+  page: { kind: read-model, subscribes_to: broker, projection: { service_time: 300ms, idempotent: true } }
 
 expect:
   - { invariants: all }

@@ -111,11 +111,9 @@ void Consumer::follow_election(Context& ctx) {
   inbox_->start(ctx, resume_from({}));
   loop_.use(inbox_.get());
   subscription_ = inbox_->subscription(ctx);
-  const GroupSpec& group = spec_of(values_);
-  has_results_ = group.linked(LinkType::publishes) != nullptr && !inbox_->publishes_results();
+  has_results_ = spec_of(values_).linked(LinkType::publishes) != nullptr && !inbox_->is_transactional();
   if (has_results_) results_ = std::make_unique<ResultWriter>(ctx, values_, static_cast<ResultWriter::Owner&>(*this));
-  if (!dead_letters_ && group.linked(LinkType::dead_letters) != nullptr && !inbox_->source_keeps_dead_letters())
-    dead_letters_ = start_writer(ctx, values_, LinkType::dead_letters, *this);
+  if (!dead_letters_ && !inbox_->source_gives_up()) dead_letters_ = DeadLetterWriter::start(ctx, values_, loop_);
 }
 
 void Consumer::settle(Context& ctx) {
@@ -163,16 +161,8 @@ void Consumer::on_result_written(Context& ctx, std::uint64_t ticket) {
 }
 
 bool Consumer::set_aside(Context& ctx, Slot slot) {
-  if (dead_letters_) dead_letters_->publish(ctx, taken(slot).event, slot);
+  if (dead_letters_) dead_letters_->publish(ctx, slot);
   return dead_letters_ != nullptr;
-}
-
-// After a failed write, nobody knows whether the topic has the message.
-void Consumer::on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) {
-  const auto slot = static_cast<Slot>(ticket);
-  if (outcome != Outcome::ok) return loop_.retry(ctx, slot, loop_.rules().failure.backoff.low);
-  note_published(ctx, values_, LinkType::dead_letters, taken(slot).event);
-  loop_.finish(ctx, slot, Inbox::Verdict::dead_letter);
 }
 
 bool Consumer::audit(Context& ctx, Audit& audit) {

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "parts/consumer/consumer_loop.h"
+#include "parts/consumer/dead_letter_writer.h"
 #include "parts/consumer/inbox.h"
 #include "parts/consumer/result_writer.h"
 #include "parts/election/fenced_task.h"
@@ -23,7 +24,7 @@ inline constexpr Parameter kSubscribesTo = as_link(
      "Source of the events: a broker, or a store with a change feed, such as a service with `data`, a database, an "
      "event store, a Raft group or shards. GROUP/TOPIC selects one of a broker's topics"});
 
-class Consumer : public FencedTask, protected ConsumerLoop::Effect, private ResultWriter::Owner, private WriterOwner {
+class Consumer : public FencedTask, protected ConsumerLoop::Effect, private ResultWriter::Owner {
  public:
   static constexpr Parameter kBeginsAt{"begins_at", ParameterType::duration, "0s", "0s..8760h",
                                        "Simulated time at which the consumer is deployed and first subscribes"};
@@ -69,7 +70,6 @@ class Consumer : public FencedTask, protected ConsumerLoop::Effect, private Resu
   bool set_aside(Context& ctx, Slot slot) override;
   bool is_deposed() const override { return is_work_stale(); }
   void on_result_written(Context& ctx, std::uint64_t ticket) override;
-  void on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) override;  // of a dead letter
   void follow_election(Context& ctx);
   void settle(Context& ctx);
 
@@ -80,7 +80,7 @@ class Consumer : public FencedTask, protected ConsumerLoop::Effect, private Resu
   std::unique_ptr<Inbox> inbox_;           // null before the deployment, and while another instance leads
   bool has_results_ = false;               // that the inbox does not publish itself
   std::unique_ptr<ResultWriter> results_;  // for one leadership
-  std::unique_ptr<TopicWriter> dead_letters_;
+  std::unique_ptr<DeadLetterWriter> dead_letters_;
   NodeId subscription_ = kNoNode;
   std::int64_t reported_busy_ = -1;
   bool is_deployed_ = false;

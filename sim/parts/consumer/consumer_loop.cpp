@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "parts/calls/spans.h"
+#include "parts/events/consumer_events.h"
 #include "parts/protocol/stretched.h"
 #include "parts/protocol/timer_key.h"
 
@@ -39,6 +40,7 @@ void ConsumerLoop::take_work(Context& ctx) {
 void ConsumerLoop::begin(Context& ctx, Slot slot) {
   Job& job = jobs_[slot];
   StoredEvent& event = job.taken.event;
+  consuming::record(ctx, consuming::kMessageBegun, event, job.taken.number, job.taken.behind);
   if (job.taken.follows_dead_letter) return set_aside(ctx, slot);
   enter(slot, Stage::working);
   spans::begin_processing(ctx, event);
@@ -78,7 +80,27 @@ void ConsumerLoop::pend(Context& ctx, Slot slot) {
 void ConsumerLoop::finish(Context& ctx, Slot slot, Verdict verdict) {
   end_processing(ctx, slot, Span::End::ok);
   enter(slot, Stage::free);
+  record_end(ctx, jobs_[slot], verdict);
   queue_->finish(ctx, taken(slot).receipt, taken(slot).event, verdict);
+}
+
+void ConsumerLoop::record_end(Context& ctx, const Job& job, Verdict verdict) const {
+  using namespace consuming;
+  const StoredEvent& event = job.taken.event;
+  switch (verdict) {
+    case Verdict::applied:
+    case Verdict::done:
+    case Verdict::recognised:
+      if (!queue_->is_transactional()) record(ctx, kMessageDone, event, job.taken.number, event.key);
+      return;
+    case Verdict::dead_letter:
+    case Verdict::skip:
+      if (!queue_->source_gives_up()) record(ctx, kDeadLettered, event, job.attempts.count(), event.key);
+      return;
+    case Verdict::block: return record(ctx, kConsumerBlocked, event, job.attempts.count(), event.key);
+    case Verdict::redeliver:
+    case Verdict::abandon: return;
+  }
 }
 
 void ConsumerLoop::fail(Context& ctx, Slot slot, bool is_poison) {
@@ -88,6 +110,7 @@ void ConsumerLoop::fail(Context& ctx, Slot slot, bool is_poison) {
   if (effect_.is_deposed()) return drop(ctx, slot);
   const std::optional<std::int64_t> deliveries = queue_->deliveries(job.taken.receipt, is_poison);
   const auto [action, backoff] = job.attempts.add(ctx, rules_.failure, is_poison, deliveries);
+  consuming::record(ctx, consuming::kWorkFailed, job.taken.event, job.attempts.count(), job.taken.event.key);
   queue_->on_failed(ctx, job.taken.receipt, {action, job.attempts.count(), is_poison});
   switch (action) {
     case Action::retry: return deliveries ? finish(ctx, slot, Verdict::redeliver) : retry(ctx, slot, backoff);

@@ -1,4 +1,5 @@
-// Takes events from a WorkQueue and applies an effect to each. Its FailurePolicy decides about failures.
+// Takes events from a WorkQueue and applies an effect to each. Its FailurePolicy decides about failures. It
+// records each step, with the events of parts/events/consumer_events.h.
 //
 //   taken --service time--> effect --> pending --> finished
 //              ^    poison |    | failed
@@ -82,6 +83,7 @@ class ConsumerLoop {
 
   void begin(Context& ctx, Slot slot);
   void set_aside(Context& ctx, Slot slot);
+  void record_end(Context& ctx, const Job& job, Verdict verdict) const;
   void enter(Slot slot, Stage stage);
   void cancel_timer(Context& ctx, Slot slot);
 

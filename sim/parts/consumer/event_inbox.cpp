@@ -7,25 +7,20 @@
 
 namespace orrery {
 
-void EventInbox::note_poison(Context& ctx, const Entry& entry) const {
-  spans::record_reason(ctx, service::kErrorAnswered, source_, entry.event.origin);
+void EventInbox::note_poison(Context& ctx, const StoredEvent& event) const {
+  spans::record_reason(ctx, service::kErrorAnswered, source_, event.origin);
 }
 
-void EventInbox::note_verdict(Context& ctx, const Entry& entry, Verdict verdict) const {
+void EventInbox::note_verdict(Context& ctx, const StoredEvent& event, Verdict verdict, std::int64_t behind) const {
   using namespace event_sourcing;
-  const StoredEvent& event = entry.event;
-  if (verdict == Verdict::applied) {
+  if (verdict == Verdict::applied)
     ctx.record(service::kEffectApplied, source_, event.origin.operation, EventCalls::key_of(subscription(ctx), event),
                index(event.origin.client));
-    ctx.record(kActedOn, source_, entry.number, 0, event.key);
-  }
-  if (verdict == Verdict::applied || verdict == Verdict::done || verdict == Verdict::recognised) {
-    ctx.record(kEventHandled, source_, entry.number, entry.behind, event.key);
-    journal(ctx).handled(ctx.self(), event,
-                         verdict == Verdict::recognised ? Handling::recognised : Handling::processed);
-  }
+  if (verdict == Verdict::applied || verdict == Verdict::done)
+    journal(ctx).handled(ctx.self(), event, Handling::processed);
+  if (verdict == Verdict::recognised) journal(ctx).handled(ctx.self(), event, Handling::recognised);
   if (verdict == Verdict::skip) journal(ctx).handled(ctx.self(), event, Handling::discarded);
-  ctx.expose(kReading, entry.behind > 1 ? kCatchingUp : kLive);
+  ctx.expose(kReading, behind > 1 ? kCatchingUp : kLive);
 }
 
 }  // namespace orrery

@@ -29,8 +29,6 @@ class Inbox : public WorkQueue {
 
   // The first of the nodes that share the events.
   virtual NodeId subscription(const Context& ctx) const { return ctx.peers().front(); }
-  virtual bool publishes_results() const { return false; }  // in a transaction with its acknowledgements
-  virtual bool source_keeps_dead_letters() const { return false; }
   // For the next leader. Empty where the source tracks the progress.
   virtual Positions finished_positions() const { return {}; }
   // No progress would be lost if the process exited now.

@@ -13,6 +13,7 @@
 #include "parts/consumer/consumer.h"
 #include "parts/consumer/event_inbox.h"
 #include "parts/consumer/log_follower.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/kit/node_kind.h"
@@ -43,7 +44,7 @@ class ReaderInbox final : public EventInbox {
     };
     if (!values_.has("election")) rules.keys = {std::ssize(ctx.peers()), static_cast<std::int64_t>(ctx.position())};
     log_ = std::make_unique<LogFollower>(std::move(rules));
-    if (!log_->start(ctx, handed_down)) ctx.record(kHandlerSubscribed, source());
+    if (!log_->start(ctx, handed_down)) ctx.record(consuming::kSubscribed, source());
     // A replay that was interrupted continues, because it may have parked a key's first event again behind the others.
     if (const auto* end = ctx.storage().read<std::size_t>(kReplayCell)) replayed_to_ = *end;
     if (is_sequenced_) begin_sequenced_replay(ctx.storage(), replayed_to_);
@@ -73,22 +74,19 @@ class ReaderInbox final : public EventInbox {
     ctx.expose(cqrs::kBehind, held());
     if (ctx.is_stopping() || (replayed_.empty() && log_->waiting() == 0)) return {};
     current_ = replayed_.empty() ? log_->take()->ticket : kReplayed;
-    Entry entry = entry_of(*current_);
+    const Entry entry = entry_of(*current_);
     const bool is_behind_parked = parked_keys_.contains(entry.event.key);
-    return Taken{*current_, std::move(entry.event), is_behind_parked, entry.number};
+    return Taken{*current_, entry.event, is_behind_parked, entry.event.version, entry.behind};
   }
 
   void on_failed(Context& ctx, Receipt receipt, const Failure& failure) override {
-    const Entry entry = entry_of(receipt);
-    attempts_ = failure.attempts;
-    if (failure.is_poison) note_poison(ctx, entry);
-    if (failure.action == FailurePolicy::Action::retry)
-      ctx.record(kEventRetried, ctx.self(), entry.number, attempts_ + 1);
+    has_failed_ = true;
+    if (failure.is_poison) note_poison(ctx, entry_of(receipt).event);
   }
 
   void on_pending(Context&, Receipt) override {
     current_.reset();
-    attempts_ = 0;
+    has_failed_ = false;
     ++pending_;
   }
 
@@ -96,20 +94,14 @@ class ReaderInbox final : public EventInbox {
     const Entry entry = entry_of(receipt);
     const StoredEvent& event = entry.event;
     if (verdict == Verdict::dead_letter && discards_) verdict = Verdict::skip;
-    note_verdict(ctx, entry, verdict);
-    if (verdict == Verdict::abandon) return;
-    if (verdict == Verdict::block) {
-      is_blocked_ = true;
-      return ctx.record(kHandlerBlocked, source(), entry.number, attempts_, event.key);
-    }
+    note_verdict(ctx, event, verdict, entry.behind);
+    is_blocked_ = is_blocked_ || verdict == Verdict::block;
+    if (verdict == Verdict::abandon || verdict == Verdict::block) return;
     if (verdict == Verdict::dead_letter) {
       if (is_sequenced_) parked_keys_.insert(event.key);
       if (parks_ || is_sequenced_) ctx.storage().append(kParkedLog, entry, kParkedSize);
-      ctx.record(kEventParked, ctx.self(), entry.number, attempts_, event.key);
       journal(ctx).handled(ctx.self(), event, Handling::set_aside);
     }
-    ctx.record(kEventFinished, receipt == kReplayed ? kNoNode : log_->item(receipt).source, event.origin.operation,
-               event.key, event.version);
     if (receipt == current_) on_pending(ctx, receipt);
     --pending_;
     if (receipt != kReplayed) return log_->finish(ctx, receipt);
@@ -120,7 +112,7 @@ class ReaderInbox final : public EventInbox {
 
   void settle(Context& ctx) override {
     ctx.hold_events(held());
-    if (attempts_ > 0) ctx.expose(cqrs::kBehind, held());
+    if (has_failed_) ctx.expose(cqrs::kBehind, held());
     std::int64_t total = 0;
     for (const std::int64_t position : log_->done()) total += std::max<std::int64_t>(0, position);
     ctx.expose(kPosition, total);
@@ -128,8 +120,7 @@ class ReaderInbox final : public EventInbox {
 
   // Behind an event that it can never process, only what the source keeps can still arrive.
   void audit(Context& ctx, Audit& audit) const override {
-    const bool is_stuck =
-        is_blocked_ || (current_ && attempts_ > 0 && policy_.sticks_at(entry_of(*current_).event.key));
+    const bool is_stuck = is_blocked_ || (current_ && has_failed_ && policy_.sticks_at(entry_of(*current_).event.key));
     log_->audit(ctx.self(), audit, !is_stuck);
     for (const Entry& entry : replayed_)
       if (!is_stuck) audit.offers_to(ctx.self(), entry.event);
@@ -138,17 +129,21 @@ class ReaderInbox final : public EventInbox {
   bool has_drained() const override { return pending_ == 0 && !log_->is_saving(); }
 
  private:
+  struct Entry {
+    StoredEvent event;
+    std::int64_t behind = 0;  // newer events at the source when it was read
+  };
+
   static constexpr Name kParkedLog{"handler-parked"}, kReplayCell{"handler-replay"};
   static constexpr Bytes kParkedSize = 256;
   static constexpr Receipt kReplayed = std::numeric_limits<Receipt>::max();  // the front of replayed_
 
   std::int64_t held() const { return log_->unfinished() + std::ssize(replayed_); }
 
-  // Positions do not identify an event: a relay may publish it twice, and some brokers number each delivery.
   Entry entry_of(Receipt receipt) const {
     if (receipt == kReplayed) return replayed_.front();
     const LogFollower::Item& item = log_->item(receipt);
-    return {item.event, item.event.version > 0 ? item.event.version : item.event.origin.operation, item.behind};
+    return {item.event, item.behind};
   }
 
   // The parked events before `to` are processed next. The keys of the others stay blocked.
@@ -172,7 +167,7 @@ class ReaderInbox final : public EventInbox {
   std::deque<Entry> replayed_;      // parked events that precede those of the log
   std::size_t replayed_to_ = 0;     // parked events before it are in replayed_ or finished
   std::optional<Receipt> current_;  // the event that has the worker, or that blocks the others
-  std::int64_t attempts_ = 0;       // that have failed, at the current event
+  bool has_failed_ = false;         // at the current event
   std::int64_t pending_ = 0;        // events that wait for the topic of their results
   bool is_blocked_ = false;
   bool is_replay_due_ = false;          // a sequenced one, which waits for the current event

@@ -18,7 +18,8 @@ class WorkQueue {
     Receipt receipt = 0;
     StoredEvent event = {};
     bool follows_dead_letter = false;  // of its key, so it is set aside without an attempt
-    std::int64_t number = 0;           // in Records, where they do not name it by its operation
+    std::int64_t number = 0;           // as in parts/events/consumer_events.h
+    std::int64_t behind = 0;           // newer events at the source, if the queue knows them
   };
   enum class Verdict : std::uint8_t {
     applied,      // the consumer has had the effect itself
@@ -44,6 +45,10 @@ class WorkQueue {
   virtual std::optional<std::int64_t> deliveries(Receipt, bool /*is_poison*/) const { return {}; }
   virtual void on_failed(Context&, Receipt, const Failure&) {}
   virtual void on_retry(Context&, Receipt) {}
+  // The source counts the deliveries, and so it dead-letters or discards an event itself.
+  virtual bool source_gives_up() const { return false; }
+  // A finished event is done only when a transaction commits. The queue records that.
+  virtual bool is_transactional() const { return false; }
   // The worker is free, and the event waits until its effect is durable.
   virtual void on_pending(Context&, Receipt) {}
   // `event` has the span of its processing.

@@ -22,20 +22,13 @@ inline constexpr DomainEvent kProjectedAnew{"projected_anew", Tone::plain, Weigh
 // projected.
 inline constexpr DomainEvent kRecovered{"change_recovered", Tone::plain, Weight::detail,
                                         "finds version {version} of entity {b} in its recovered view"};
-// A view has applied a message of a topic that has publishers, or a relay has published it. peer: the client, a: the
-// number of its operation, b: the key.
-inline constexpr DomainEvent kMessageCarried{"message_carried", Tone::plain, Weight::detail,
-                                             "completes {peer}'s message {op} with key {b}"};
-// A view ignores such a message, because it has this or a later version of the key. As message_carried; c: 1 if the
-// event is an increment, such as a deposit, which a later version does not replace.
+// A view ignores a publisher's message, because it has this or a later version of the key. peer: the client, a: its
+// operation, b: the key, c: 1 if the event is an increment, such as a deposit, which a later version does not replace.
 inline constexpr DomainEvent kSuperseded{"message_superseded", Tone::plain, Weight::detail,
                                          "ignores {peer}'s message {op}: it has this or a later version of key {b}"};
 // A read model or relay that reads a topic starts. peer: the first node of a store whose changes reach that topic, or,
 // with a = 1, of a broker that has publishers.
 inline constexpr DomainEvent kFedBy{"fed_by", Tone::plain, Weight::detail, "expects changes that originate at {peer}"};
-// It cannot show a change: it tries again, or goes on without it. peer: the source, a: the entity, b: the version.
-inline constexpr DomainEvent kNotShown{"change_failed", Tone::failing, Weight::detail,
-                                       "fails to apply version {b} of entity {a} from {peer}"};
 // After a crash the view goes on where its checkpoint says. a: the position, summed over the partitions.
 inline constexpr DomainEvent kResumed{"projection_resumed", Tone::plain, Weight::story,
                                       "resumes from its checkpoint at position {a}"};
@@ -56,9 +49,6 @@ inline constexpr DomainEvent kAskedElsewhere{"read_elsewhere", Tone::undecided, 
 // A relay begins. peer: the store whose changes it passes on, a: the first node of the topic.
 inline constexpr DomainEvent kRelayBegan{"relay_began", Tone::plain, Weight::detail,
                                          "starts relaying changes from {peer}"};
-// The topic has a change. peer: the store, a: its position there, b: the entity, c: its version.
-inline constexpr DomainEvent kRelayed{"relayed", Tone::plain, Weight::detail,
-                                      "publishes version {version} of entity {b} from {peer}"};
 // A relay lets the store delete what it has read. peer: the store, a: up to which position, b: the position that the
 // relay has on its disk.
 inline constexpr DomainEvent kReadConfirmed{"read_confirmed", Tone::plain, Weight::detail,

@@ -41,10 +41,6 @@ inline constexpr DomainEvent kSubscriptionBegan{"subscription_began", Tone::plai
 // peer: the event handler that failed, a: the event's position, b: the attempt that is to come.
 inline constexpr DomainEvent kEventRetried{"event_retried", Tone::undecided, Weight::detail,
                                            "schedules redelivery of event {a}: {peer} did not acknowledge it"};
-// a: the event's position, b: after how many attempts; 0 behind a sequenced dead letter.
-inline constexpr DomainEvent kEventParked{
-    "event_parked", Tone::failing, Weight::story,
-    "parks event {a} for {peer} after {b} attempt{s}[: {b|its key has a parked event}]"};
 // Events were removed before the subscription had them. peer: the first of its event handlers, a: how many.
 inline constexpr DomainEvent kEventsMissed{"events_missed", Tone::failing, Weight::detail,
                                            "cannot deliver {a} deleted event{s} to {peer}"};
@@ -77,31 +73,11 @@ inline constexpr DomainEvent kEventIdsGenerated{"event_ids_generated", Tone::pla
 inline constexpr DomainEvent kRebuildFailed{"rebuild_failed", Tone::failing, Weight::detail,
                                             "cannot load stream {c}: it is truncated and has no usable snapshot"};
 
-// An event handler names an event by its position in an event store. With another source, it uses the event's version,
-// or the publisher's operation if there is none.
-
-// An event handler without saved positions starts to read a source other than an event store. peer: the source.
-inline constexpr DomainEvent kHandlerSubscribed{"handler_subscribed", Tone::plain, Weight::detail,
-                                                "starts reading the events of {peer}"};
 // The handler's next operations result from this event. peer: the client that caused it, a: that client's operation,
 // b: a digest that identifies the event, c: the event's value.
 inline constexpr DomainEvent kCallsBegun{"event_calls_begun", Tone::plain, Weight::detail,
                                          "makes a call for an event of {peer}'s operation {op}"};
-// on_failure: block. a: the event, b: attempts, c: its stream.
-inline constexpr DomainEvent kHandlerBlocked{"handler_blocked", Tone::failing, Weight::story,
-                                             "stops processing: event {a} of stream {c} failed {b} time{s}"};
-// a: the event's position, b: how many events lay between it and the end of the log, c: its stream.
-inline constexpr DomainEvent kEventHandled{"event_handled", Tone::plain, Weight::detail,
-                                           "finishes processing event {a}"};
-// With a source other than an event store: the handler has processed, parked or skipped an event. peer: its source,
-// a: the client's operation, b: the key, c: the version, or 0.
-inline constexpr DomainEvent kEventFinished{"event_finished", Tone::plain, Weight::detail,
-                                            "moves past the event of operation {op} with key {b}"};
-// An event leads to something: an effect in the world, or a command. a: the event's position, b: 1 for a command, c:
-// the stream that it is about.
-inline constexpr DomainEvent kActedOn{"acted_on", Tone::plain, Weight::detail,
-                                      "triggers a side effect or command for event {a}"};
-// The command that an event led to was refused, and another makes up for what had been done. a: the event's position,
+// The command that an event led to was refused, and another makes up for what had been done. a: the event's number,
 // c: its stream.
 inline constexpr DomainEvent kCompensated{"compensated", Tone::undecided, Weight::story,
                                           "compensates event {a} of stream {c}: the next step was rejected"};

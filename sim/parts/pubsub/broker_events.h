@@ -125,14 +125,7 @@ inline constexpr DomainEvent kOffsetOutOfRange{"offset_out_of_range", Tone::fail
 inline constexpr DomainEvent kOffsetReset{
     "offset_reset", Tone::failing, Weight::story,
     "{b|returns to the start|skips to the end} of partition {a}: its offset {c} has expired"};
-// Its work on a message begins. peer: who published it, a: the client's operation, b: its place, c: the client.
-inline constexpr DomainEvent kMessageBegun{"message_begun", Tone::plain, Weight::detail,
-                                           "starts processing {peer}'s message {op}"};
-// The services that it calls have done what the message asks for; without such the consumer has the effect itself
-// (effect_applied). As message_begun.
-inline constexpr DomainEvent kMessageDone{"message_done", Tone::plain, Weight::detail,
-                                          "finishes processing {peer}'s message {op}"};
-// It has published what came of a message, in a transaction: done when that is committed. As message_begun.
+// It has published what came of a message, in a transaction: done when that is committed. As message_done.
 inline constexpr DomainEvent kResultPublished{"result_published", Tone::plain, Weight::detail,
                                               "publishes the result of {peer}'s message {op}"};
 // It has lost its leadership. The transaction still counts if its commit was already requested. a: its results.

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 
 namespace orrery {
@@ -78,7 +79,8 @@ void ChangesArrive::on_batch(const RecordBatch& batch) {
     if (record.kind == RecordKind::restarted) behind_since.reset();
     if (record.kind == RecordKind::state && record.name == kBehind.name.id())
       behind_since = record.a > 0 ? std::optional(behind_since.value_or(record.time)) : std::nullopt;
-    has_met_poison_ = has_met_poison_ || (is_event && record.name == kNotShown.id());
+    has_met_poison_ = has_met_poison_ ||
+                      (is_event && record.name == consuming::kWorkFailed.id() && effect_ == ConsumerRole::Effect::view);
     is_stuck_ = is_stuck_ || has_met_poison_ || (is_event && record.name == kPositionGone.id());
   }
 }

@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "parts/events/consumer_events.h"
 #include "parts/protocol/service_events.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
@@ -103,26 +104,27 @@ void DeliveryAccount::on_event_by(Member& member, const Record& event) {
   Group& group = *member.group;
   const std::int64_t subscription = index(member.has_subscription ? event.node : logs_.group_of(event.node));
   const std::size_t at_work = member.at_work.size();
-  if (event.name == kMessageBegun.id()) {
+  if (event.name == consuming::kMessageBegun.id()) {
     on_begun(member, event);
   } else if (event.name == service::kEffectApplied.id()) {
     // Without a known broker, only the key of the effect tells the subscriptions of a group apart.
-    if (member.at_work.contains(event.a))
+    if (!member.is_done_before_effect && member.at_work.contains(event.a))
       complete(event.node, end_work(member, event.a, {}), group.broker == kNoNode ? event.b : subscription);
-  } else if (event.name == kMessageDone.id()) {
+  } else if (event.name == consuming::kMessageDone.id() && member.at_work.contains(event.a)) {
+    member.is_done_before_effect = true;
     complete(event.node, end_work(member, event.a, event.b), subscription);
   } else if (event.name == kResultPublished.id()) {
     member.published.insert(&end_work(member, event.a, event.b));
   } else if (event.name == kTransactionAbandoned.id()) {
     member.left = std::exchange(member.published, {});
-  } else if (event.name == kWorkFailed.id()) {
+  } else if (event.name == consuming::kWorkFailed.id()) {
     member.is_failing = true;
     if (!group.has_offsets) end_work(member, event.a, {});
-  } else if (event.name == kDeadLettered.id() && group.has_offsets) {
+  } else if (event.name == consuming::kDeadLettered.id() && group.has_offsets) {
     Fate& fate = group.fate(end_work(member, event.a, {}));
     fate.is_given_up = true;
     fate.is_dropped = fate.is_dropped || member.forwarded != event.a;
-  } else if (event.name == kSubscribed.id()) {
+  } else if (event.name == consuming::kSubscribed.id()) {
     progress(group, event.peer, 0);
   } else if (event.name == kPartitionTaken.id()) {
     on_taken(group, event);
@@ -159,7 +161,7 @@ void DeliveryAccount::on_event_about(Member& member, const Record& event) {
     at.start = at.log->end() - event.a - event.c;
   } else if (event.name == kExpired.id() || event.name == kMessageDiscarded.id()) {
     drop(group, progress(group, event.node, 0), event.c, event.c + 1);
-  } else if (event.name == kDeadLettered.id() && !group.has_offsets && group.broker == event.node) {
+  } else if (event.name == consuming::kDeadLettered.id() && !group.has_offsets && group.broker == event.node) {
     if (const auto* entry = progress(group, event.node, 0).log->find(event.c, event.a))
       group.fate(*entry->message).is_given_up = true;
   } else if (event.name == kClientConnected.id()) {

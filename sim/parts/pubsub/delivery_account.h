@@ -157,6 +157,7 @@ class DeliveryAccount {
     Group* group = nullptr;
     bool has_subscription = false;  // one of its own
     bool has_connected = false;     // to an MQTT broker
+    bool is_done_before_effect = false;  // its `effect_applied` follows the `message_done` that ends the work
     bool is_paused = false;
     bool is_failing = false;  // it has not finished a message since its latest failed attempt
     Instant finished;         // its latest message

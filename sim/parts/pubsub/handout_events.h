@@ -31,10 +31,6 @@ enum class TakeBack : std::uint8_t { nack, lease_ended, connection_failed, no_en
 inline constexpr DomainEvent kMessageRequeued{"message_requeued", Tone::undecided, Weight::detail,
                                               "requeues message {op} from {peer}[: {b|negative acknowledgement|lease "
                                               "ended|connection failed|no instance is ready}]"};
-// It has failed too often. b: attempts; 0 behind a sequenced dead letter.
-inline constexpr DomainEvent kDeadLettered{
-    "dead_lettered", Tone::failing, Weight::story,
-    "dead-letters message {op} after {b} failed attempt{s}[: {b|its key has a dead letter}]"};
 
 // Follows dead_lettered if the subscription has no dead-letter topic. peer: the subscriber, c: the offset.
 inline constexpr DomainEvent kMessageDiscarded{"message_discarded", Tone::failing, Weight::detail,
@@ -73,10 +69,5 @@ inline constexpr DomainEvent kAlarmBegan{"alarm_began", Tone::failing, Weight::s
 inline constexpr DomainEvent kAlarmEnded{"alarm_ended", Tone::serving, Weight::story,
                                          "clears the memory alarm and unblocks publishers"};
 
-// Of a subscriber. peer: the topic.
-inline constexpr DomainEvent kSubscribed{"subscribed", Tone::serving, Weight::detail, "subscribes to {peer}"};
-// peer: who published it, a: the client's operation, b: the attempt, c: the client.
-inline constexpr DomainEvent kWorkFailed{"work_failed", Tone::failing, Weight::detail,
-                                         "fails to process message {op}, attempt {b}"};
 
 }  // namespace orrery::pubsub

@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "base/core/check.h"
+#include "parts/events/consumer_events.h"
+#include "parts/events/event_sourcing_events.h"
 #include "parts/kit/histogram.h"
 #include "parts/kit/measure.h"
 #include "parts/kit/node_kind.h"
@@ -115,11 +118,13 @@ constexpr Metric kOfSubscriptions[] = {
 class SubscriptionMeasure final : public Measure, public RequestSampler {
  public:
   SubscriptionMeasure(NodeSet nodes, Window window)
-      : Measure(std::move(nodes), window), account_([this](NodeId node) { return this->nodes().contains(node); }) {}
+      : Measure(std::move(nodes), window), account_([this](NodeId node) { return is_member(node); }) {}
 
   bool reads(RecordKind kind, NameId) const override { return is_measured_ && !is_traffic(kind); }
   bool reads_all_nodes() const override { return true; }
   void on_system(const SystemGraph& system) override {
+    for (const GroupSpec& group : system.groups())
+      if (group.kind->consumer && !processes_messages(*group.kind)) others_.insert(group.nodes.begin(), group.nodes.end());
     is_measured_ = std::ranges::any_of(system.groups(), [this](const GroupSpec& group) {
       return processes_messages(*group.kind) &&
              std::ranges::any_of(group.nodes, [this](NodeId node) { return nodes().contains(node); });
@@ -173,6 +178,9 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
   }
 
  private:
+  bool is_member(NodeId node) const {
+    return nodes().contains(node) && !others_.contains(node);
+  }
   std::optional<FigureRange> delivery_range(std::string_view statistic, bool counts_failures) const {
     const auto is_in_window = [this](const DeliveryAccount::Message* one) { return window().contains(one->published); };
     const DeliveryAccount::Unprocessed unprocessed = account_.unprocessed();
@@ -188,7 +196,7 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
     if (event.name == kMessageRequeued.id() && nodes().contains(event.peer))
       if (const auto crash = crashed_.find(event.peer); crash != crashed_.end() && handed_out_[event.a] < crash->second)
         abandoned_time_.add(event.time, (event.time - crash->second).nanoseconds());
-    if (event.name == kMessageBegun.id() && nodes().contains(event.node) && window().contains(event.time)) {
+    if (event.name == consuming::kMessageBegun.id() && is_member(event.node) && window().contains(event.time)) {
       const DeliveryAccount::Lag lag = account_.lag_at(event);
       lag_.add(event.time, lag.messages);
       if (lag.stored) lag_time_.add(event.time, (event.time - *lag.stored).nanoseconds());
@@ -210,6 +218,7 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
   }
 
   DeliveryAccount account_;
+  std::set<NodeId> others_;  // consumers that the account cannot follow
   bool is_measured_ = true;  // false if a stored scenario asks about nodes that process no messages
   Count handled_{window()}, handled_again_{window()}, out_of_order_{window()}, filtered_{window()};
   Samples delivery_time_{window()}, lag_{window()}, lag_time_{window()}, rebalance_time_{window()},
@@ -224,7 +233,9 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
 }  // namespace
 
 bool processes_messages(const NodeKind& kind) {
-  return std::ranges::any_of(kind.events, [](const DomainEvent& event) { return event.id() == kMessageBegun.id(); });
+  if (!kind.consumer || kind.consumer->effect == ConsumerRole::Effect::none) return kind.consumer.has_value();
+  return kind.consumer->effect == ConsumerRole::Effect::calls &&
+         std::ranges::count(kind.fields, event_sourcing::kReading.id(), &Field::id) == 0;
 }
 
 constinit const MetricFamily subscription_metrics{"messages to process", processes_messages, kOfSubscriptions,

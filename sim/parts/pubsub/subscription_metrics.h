@@ -6,7 +6,7 @@
 
 namespace orrery {
 
-// It records when it begins and ends each message. Other readers of a topic, such as read models, do not.
+// It speaks its broker's own protocol, so a DeliveryAccount can follow its messages by their places.
 bool processes_messages(const NodeKind& kind);
 
 extern const MetricFamily subscription_metrics;

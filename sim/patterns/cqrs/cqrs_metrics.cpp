@@ -1,8 +1,10 @@
 #include "patterns/cqrs/cqrs_metrics.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/core/check.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/kit/node_kind.h"
 #include "parts/metrics/request_events.h"
@@ -55,7 +57,7 @@ constexpr Metric kOfRelays[] = {
     {.name = "changes_relayed",
      .unit = MetricUnit::count,
      .help = "Changes that relays read from a store and published to a topic, including duplicates",
-     .counts = {cqrs::kRelayed},
+     .counts = {consuming::kMessageDone},
      .summary = "figure",
      .caption = {"change~ published[ by ]"}},
     {.name = "truncated_log_reads",
@@ -96,11 +98,13 @@ constinit const MetricFamily backlog_metrics{"changes to relay", is_relay, kOfBa
 void FollowedCommits::on_start(const RunInfo& info) {
   history_.on_start(info.nodes);
   origins_.resize(info.nodes.size());
+  relayed_.resize(info.nodes.size(), kNoNode);
 }
 
 const Commit* FollowedCommits::follow(const Record& record) {
   if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) return nullptr;
   if (record.name == cqrs::kFedBy.id() && record.a == 0) origins_[index(record.node)].insert(record.peer);
+  if (record.name == cqrs::kRelayBegan.id()) relayed_[index(record.node)] = first_of_group(record.peer);
   return history_.follow(record).kind == CommitHistory::Update::appended ? &all().back() : nullptr;
 }
 
@@ -119,12 +123,24 @@ const Commit* FollowedCommits::find(const Record& arrival) const {
   return latest;
 }
 
+const Commit* FollowedCommits::find(NodeId reader, OperationNumber operation, std::int64_t key,
+                                    std::int64_t version) const {
+  const auto rank = [&](const Commit& commit) { return std::pair(commit.origin.operation == operation, commit.time); };
+  const Commit* best = nullptr;
+  for (std::uint32_t at = history_.index_of(key, version); at != kNoCommit; at = all()[at].twin) {
+    const Commit& commit = all()[at];
+    const NodeId group = first_of_group(commit.store);
+    if (commit.is_erased() || (group != relayed_[index(reader)] && !origins_of(reader).contains(group))) continue;
+    if (best == nullptr || rank(commit) > rank(*best)) best = &commit;
+  }
+  return best;
+}
+
 bool ProjectionMeasure::reads(RecordKind kind, NameId name) const {
   if (kind == RecordKind::state) return name == cqrs::kBehind.id() || name == cqrs::kHoles.id();
   if (kind != RecordKind::event) return kind == RecordKind::restarted || kind == RecordKind::crashed;
   std::vector<Name> events = CommitHistory::write_and_recovery_events();
-  events.insert(events.end(), {cqrs::kFedBy, cqrs::kProjected, cqrs::kProjectedAnew, cqrs::kRecovered, cqrs::kRelayed,
-                               cqrs::kMessageCarried, pubsub::kMessageStored});
+  events.insert(events.end(), {cqrs::kFedBy, cqrs::kProjected, consuming::kMessageDone, pubsub::kMessageStored});
   return std::ranges::count(events, name, &Name::id) > 0;
 }
 
@@ -140,12 +156,9 @@ void ProjectionMeasure::on_record(const Record& record) {
   if (has_publishers_) follow_messages(record);
   if (!nodes().contains(record.node)) return;
   if (record.name == cqrs::kFedBy.id() && record.a == 1) has_publishers_ = true;
-  if (record.name == cqrs::kProjectedAnew.id() || record.name == cqrs::kRecovered.id() ||
-      record.name == cqrs::kRelayed.id())
-    is_sampled_ = true;
   if (record.name != cqrs::kProjected.id()) return;
   const Commit* change = commits().find(record);
-  is_sampled_ = change != nullptr;
+  is_unknown_ = change == nullptr;
   if (change == nullptr) return;
   std::int64_t& latest = shown_[record.node][change->store];
   latest = std::max(latest, rank_of(*change));
@@ -168,12 +181,12 @@ void ProjectionMeasure::follow_holes(const Record& record) {
     holes_.try_emplace(record.node, window()).first->second.set(record.time, is_crash ? 0 : record.a);
 }
 
-// `message_carried` directly follows the `projected` of the same message.
+// `message_done` directly follows the `projected` of the same message.
 void ProjectionMeasure::follow_messages(const Record& record) {
   const auto operation = static_cast<std::uint64_t>(record.a);
   if (record.name == pubsub::kMessageStored.id() && !published_.contains(operation))
     published_.set(operation, record.time);
-  if (record.name != cqrs::kMessageCarried.id() || is_sampled_ || !nodes().contains(record.node)) return;
+  if (record.name != consuming::kMessageDone.id() || !std::exchange(is_unknown_, false)) return;
   if (const Instant* published = published_.find(operation))
     lag_.add(window().date_of_request(*published, record.time), (record.time - *published).nanoseconds());
 }
@@ -265,8 +278,9 @@ void BacklogMeasure::on_record(const Record& record) {
     if (committed != nullptr && (backlog.stores.contains(committed->store) ||
                                  commits().origins_of(relays).contains(commits().first_of_group(committed->store))))
       backlog.changes.set(key_of(*committed), true);
-    if (record.name == cqrs::kRelayed.id() && commits().first_of_group(record.node) == relays)
-      if (const Commit* relayed = commits().find(record)) backlog.changes.take(key_of(*relayed));
+    if (record.name == consuming::kMessageDone.id() && commits().first_of_group(record.node) == relays)
+      if (const Commit* relayed = commits().find(record.node, record.a, record.c, record.b))
+        backlog.changes.take(key_of(*relayed));
     longest = std::max(longest, backlog.changes.size());
   }
   longest_.set(record.time, static_cast<std::int64_t>(longest));

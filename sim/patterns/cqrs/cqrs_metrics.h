@@ -18,8 +18,10 @@ class FollowedCommits {
   void on_start(const RunInfo& info);
   // The commit that the Record adds, or nullptr. Valid until the next call.
   const Commit* follow(const Record& record);
-  // The commit that a `projected` or `relayed` Record refers to, or nullptr.
+  // The commit that a `projected` Record refers to, or nullptr.
   const Commit* find(const Record& arrival) const;
+  // The same for a reader that names a change by its operation, key and version.
+  const Commit* find(NodeId reader, OperationNumber operation, std::int64_t key, std::int64_t version) const;
 
   // For a reader that records no `fed_by`.
   void add_origin(NodeId reader, NodeId store) { origins_[index(reader)].insert(store); }
@@ -31,6 +33,7 @@ class FollowedCommits {
  private:
   CommitHistory history_;
   std::vector<std::set<NodeId>> origins_;  // by node: the first nodes of these groups
+  std::vector<NodeId> relayed_;            // by node: the first node of the group that a relay reads
 };
 
 class ProjectionMeasure final : public Measure, public RequestSampler {
@@ -75,7 +78,7 @@ class ProjectionMeasure final : public Measure, public RequestSampler {
   std::map<NodeId, Search> searches_;  // by view
   bool has_publishers_ = false;
   FlatTable<Instant> published_;  // by operation: when a broker first stored its message
-  bool is_sampled_ = false;       // the latest `projected` was of a known change
+  bool is_unknown_ = false;       // the previous Record of a view was the `projected` of no known change
   std::map<NodeId, PeakLevel> holes_;  // by view
   std::map<NodeId, Back> back_;  // views after a crash, until they have caught up
   Samples lag_{window()}, catch_up_{window()};

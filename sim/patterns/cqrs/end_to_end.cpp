@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "parts/data/commit_history.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/kit/node_kind.h"
 #include "parts/kit/store_operations.h"
@@ -28,8 +29,7 @@ std::uint64_t change_of(const Record& record) { return CommitHistory::key_of(kNo
 
 std::unique_ptr<Checker> EndToEnd::make(const CheckedGroup& group) {
   const ParameterValues& values = *group.values;
-  if (values.word("projection.repeated") != "ignored" || values.word("projection.commit") == "before-view")
-    return nullptr;
+  if (!values.boolean("projection.idempotent") || values.word("projection.commit") == "before-view") return nullptr;
   const EventPath path(values, group.nodes.size());
   // Outside a scenario, only the name and the claim are wanted.
   if (values.system() == nullptr) return std::make_unique<EndToEnd>(group, path, std::vector<NodeId>());
@@ -91,9 +91,9 @@ void EndToEnd::follow_client(const Record& record) {
 }
 
 void EndToEnd::follow_event(const Record& record) {
-  const auto twice = [&](std::string_view verb) {
-    violate(record, fmt::format("{} {} version {} of entity {} a second time", views_.name(record.node), verb, record.c,
-                                record.b));
+  const auto twice = [&](std::string_view verb, std::int64_t entity, std::int64_t version) {
+    violate(record, fmt::format("{} {} version {} of entity {} a second time", views_.name(record.node), verb, version,
+                                entity));
   };
   if (stores_.position(record.node)) {
     const auto write = reported_write(record);
@@ -104,16 +104,16 @@ void EndToEnd::follow_event(const Record& record) {
       violate(record, fmt::format("{} stores operation {} of {} a second time", views_.name(record.node), operation,
                                   views_.name(write->origin.client)));
     stored_.set(operation, change);
-  } else if (record.name == cqrs::kRelayed.id() && relays_.position(record.node)) {
-    const std::uint64_t by_relay = CommitHistory::key_of(record.node, record.b, record.c);
-    if (published_.contains(by_relay) && !has_fault_struck_) twice("publishes");
+  } else if (record.name == consuming::kMessageDone.id() && relays_.position(record.node)) {
+    const std::uint64_t by_relay = CommitHistory::key_of(record.node, record.c, record.b);
+    if (published_.contains(by_relay) && !has_fault_struck_) twice("publishes", record.c, record.b);
     published_.set(by_relay, true);
-    ever_published_.set(change_of(record), true);
+    ever_published_.set(CommitHistory::key_of(kNoNode, record.c, record.b), true);
   } else if (const auto view = views_.position(record.node)) {
     if (record.name == cqrs::kRebuildEnded.id()) shown_[*view] = {};
     const bool is_new = record.name == cqrs::kProjected.id();
     if (!is_new && record.name != cqrs::kRecovered.id() && record.name != cqrs::kProjectedAnew.id()) return;
-    if (is_new && shown_[*view].contains(change_of(record))) twice("shows");
+    if (is_new && shown_[*view].contains(change_of(record))) twice("shows", record.b, record.c);
     if (is_new) shown_[*view].set(change_of(record), true);
     ever_shown_.set(change_of(record), true);
   }

@@ -4,8 +4,8 @@
 
 #include "parts/consumer/consumer.h"
 #include "parts/deployment/phase.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
-#include "parts/events/event_sourcing_events.h"
 #include "parts/kit/node_kind.h"
 #include "parts/pubsub/broker_events.h"
 
@@ -25,6 +25,9 @@ void FollowedWork::add_readers(const GroupSpec& group) {
     const NodeId node = group.nodes[position];
     Reader& reader = readers_[is_shared ? group.nodes.front() : node];
     reader.is_shared = is_shared;
+    reader.is_view = is_view(*group.kind);
+    if (group.kind->name == "event-handler" && has_event_log(*event_source(values)->kind))
+      reader.store = event_source(values)->nodes.front();
     readers_by_node_[node] = &reader;
     if (effect_of(*group.kind) == ConsumerRole::Effect::calls) {
       reader.begins = Instant::at(values.duration("begins_at"));
@@ -71,23 +74,33 @@ std::optional<Instant> FollowedWork::on_record(const Record& record) {
   add_items(record);
   if (record.kind != RecordKind::event) return std::nullopt;
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
-  const bool is_parked = is(event_sourcing::kEventParked), is_moved_past = is(event_sourcing::kEventFinished);
-  const auto found = readers_by_node_.find(is_parked ? record.peer : record.node);
+  const bool is_given_up = is(consuming::kDeadLettered), is_done = is(consuming::kMessageDone);
+  const bool is_by_source = is_given_up && !readers_by_node_.contains(record.node);
+  const auto found = readers_by_node_.find(is_by_source ? record.peer : record.node);
   if (found == readers_by_node_.end()) return std::nullopt;
   Reader& reader = *found->second;
   if (deployment::changes_vacancy(record.name) && !reader.is_shared)
     reader.begins = is(deployment::kVacant) ? Instant::max() : record.time;
+  if (is(consuming::kMessageBegun)) begun_[record.node] = record.b;
 
   std::optional<Instant> since;
-  const auto finish_number = [&](NodeId source) {
-    const std::size_t* item = items_by_number_.find(CommitHistory::key_of(source, record.a));
+  const auto finish_number = [&](NodeId source, std::int64_t number) {
+    const std::size_t* item = items_by_number_.find(CommitHistory::key_of(source, number));
     if (item != nullptr) since = finish(*item, reader);
   };
-  if (is_parked || is(event_sourcing::kEventHandled)) finish_number(is_parked ? record.node : record.peer);
-  if (is_moved_past || is(kMessageCarried) || is(kSuperseded)) finish_number(reader.broker);
-  if (is_moved_past || is(kProjected) || is(kRecovered) || is(kRelayed))
-    if (const Commit* commit = commits_.find(record))
+  const auto finish_commit = [&](const Commit* commit) {
+    if (commit != nullptr)
       since = finish(items_by_commit_[static_cast<std::size_t>(commit - commits_.all().data())], reader);
+  };
+  if (is(kProjected) || is(kRecovered)) finish_commit(commits_.find(record));
+  if (!is_done && !is_given_up) return since;
+  if (reader.store != kNoNode) {
+    finish_number(reader.store, is_done ? record.b : record.c);
+  } else if (!is_by_source) {
+    finish_number(reader.broker, record.a);
+    if (is_given_up || !reader.is_view)
+      finish_commit(commits_.find(record.node, record.a, record.c, is_done ? record.b : begun_[record.node]));
+  }
   return since;
 }
 

@@ -38,6 +38,8 @@ class FollowedWork {
   struct Reader {
     Instant begins;  // nothing waits for it earlier
     bool is_shared = false, skips_earlier = false;
+    bool is_view = false;    // a change is finished when the served view shows it
+    NodeId store = kNoNode;  // if it has a subscription at an event store
     NodeId broker = kNoNode;
     // For each origin that it reads: the item after the latest that it has finished.
     std::map<NodeId, std::size_t> commits_from = {}, messages_from = {};
@@ -58,6 +60,7 @@ class FollowedWork {
   FlatTable<std::size_t> items_by_number_;
   std::map<NodeId, Reader> readers_;  // by the node, or by the first of a group that shares its work
   std::map<NodeId, Reader*> readers_by_node_;
+  std::map<NodeId, std::int64_t> begun_;  // the number of the latest message of each node
   bool reads_messages_ = false;
 };
 

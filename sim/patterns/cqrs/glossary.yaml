@@ -137,7 +137,7 @@
 - term: idempotent projection
   definition: >-
     A projection that ignores a change it has already applied, typically by comparing versions.
-  see: [read-model.projection.repeated]
+  see: [read-model.projection.idempotent]
 - term: partitioned projection
   definition: >-
     A projection whose instances each maintain a subset of the entities, so that changes are applied in parallel.
@@ -333,7 +333,7 @@
     A table of processed message ids, written with the consumer's data. Read models deduplicate by entity version
     instead.
   synonyms: [inbox, inbox pattern]
-  see: [read-model.projection.repeated]
+  see: [read-model.projection.idempotent]
 - term: API composition
   type: not-modelled
   definition: >-

@@ -73,7 +73,7 @@ const std::vector<NodeKind>& kinds() {
        .uses = {.service_time = true, .disk = true, .wall_clock = true},
        .fields = ReadModel::fields(),
        .events = ReadModel::events(),
-       .messages = with_adapter_messages<ServiceCall, ServiceAnswer, HealthReport, ViewLeads>(),
+       .messages = with_adapter_messages<ServiceCall, ServiceAnswer, HealthReport, ViewLeads, pubsub::Produce>(),
        .make = ReadModel::make,
        .make_checkers = view_checkers,
        .contradiction = ReadModel::contradiction,
@@ -86,7 +86,7 @@ const std::vector<NodeKind>& kinds() {
                         .shares_work = [](const ParameterValues& values) { return values.boolean("partitioned"); }},
        .orders = ReadModel::orders(),
        .main_settings = {"subscribes_to", "projection.service_time", "projection.commit", "projection.gaps",
-                         "projection.repeated"},
+                         "projection.idempotent"},
        .follows = kReadModelFollows,
        .count = against(harms::kStalls, "<count*2>"),
        .conditions = {{"queue.target queue.interval", "queue.discipline: codel"},
@@ -100,7 +100,7 @@ const std::vector<NodeKind>& kinds() {
                       {"projection.on_failure", "projection.poison_key or projection.poison_rate"}},
        .risks = {{LossCause::discarded, 10, "", "projection.on_failure", "skip", "skipped",
                   "skips a change that it cannot apply"},
-                 {LossCause::discarded, 10, "", "projection.repeated", "ignored", "ignored",
+                 {LossCause::discarded, 10, "", "projection.idempotent", "true", "ignored",
                   "takes a late increment for a repeated one"},
                  {LossCause::passed, 30, Risk::kCrash, "projection.commit", "before-view", "skipped",
                   "saves its position before its view", true},
@@ -195,8 +195,7 @@ std::span<const FaultVerb> admin_commands() {
 
 std::vector<Clue> cqrs_clues() {
   using namespace harms;
-  return {{cqrs::kNotShown, Clue::origin, kLoss | kStale | kBacklog, "{nodes} failed to apply changes"},
-          {cqrs::kResumed, Clue::origin, kRepeats | kLoss, "{node} resumed from its last checkpoint"},
+  return {{cqrs::kResumed, Clue::origin, kRepeats | kLoss, "{node} resumed from its last checkpoint"},
           {cqrs::kRelayBegan, Clue::origin, kRepeats, "{node} resumed relaying at {time}, from the position last saved",
            [](const Record& began) { return began.time.seconds() > 1; }},
           {cqrs::kTooOld, Clue::refusal, kRequests, "{nodes} did not yet have the versions that readers required"}};

@@ -7,6 +7,7 @@
 #include "base/core/log_compaction.h"
 #include "parts/data/change_log.h"
 #include "parts/data/journal.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/kit/node_kind.h"
 
@@ -92,6 +93,11 @@ void Projector::start(Context& ctx) {
   reader_->start(ctx, positions_, holes);
 }
 
+void Projector::serve(Context& ctx, const ParameterValues& values) {
+  is_served_ = true;
+  dead_letters_ = DeadLetterWriter::start(ctx, values, loop_);
+}
+
 FeedHoles Projector::recover(Context& ctx) {
   FeedHoles holes(rules_.holes);
   const Storage& storage = ctx.storage();
@@ -104,7 +110,8 @@ FeedHoles Projector::recover(Context& ctx) {
     const Batch& kept = storage.entry<Batch>(log_, at);
     for (const Entry& entry : kept.entries)
       if (const std::int64_t count = evolve(entry.event); count > 0 && at + 1 == length) {
-        record(ctx, is_served_ ? kRecovered : kProjectedAnew, entry, count);
+        ctx.record(is_served_ ? kRecovered : kProjectedAnew, entry.source, count, entry.event.key, entry.event.version);
+        consuming::record(ctx, consuming::kMessageDone, entry.event, entry.event.version, entry.event.key);
         journal(ctx).handled(ctx.self(), entry.event, Handling::recognised);
       }
     holes.follow(position_in(positions_, 0), kept.places, kept.clock, kept.wall_clock);
@@ -159,13 +166,31 @@ void Projector::begin_batch(Context& ctx) {
 
 std::optional<WorkQueue::Taken> Projector::take(Context&) {
   if (step_ != Step::working || applied_slots_.size() == batch_.entries.size()) return {};
-  return Taken{applied_slots_.size(), batch_.entries[applied_slots_.size()].event};
+  const StoredEvent& event = batch_.entries[applied_slots_.size()].event;
+  return Taken{.receipt = applied_slots_.size(), .event = event, .number = event.version};
+}
+
+bool Projector::on_message(Context& ctx, const Envelope& envelope) {
+  if (!dead_letters_ || !dead_letters_->on_message(ctx, envelope)) return reader_->on_message(ctx, envelope);
+  go_on(ctx);
+  return true;
 }
 
 bool Projector::on_timer(Context& ctx, TimerId timer) {
-  if (!loop_.on_timer(ctx, timer)) return reader_->on_timer(ctx, timer);
+  if (!loop_.on_timer(ctx, timer) && !(dead_letters_ && dead_letters_->on_timer(ctx, timer)))
+    return reader_->on_timer(ctx, timer);
   go_on(ctx);
   return true;
+}
+
+void Projector::on_reset(Context& ctx, NodeId peer) {
+  reader_->on_reset(ctx, peer);
+  if (dead_letters_) dead_letters_->on_reset(ctx, peer);
+}
+
+bool Projector::set_aside(Context& ctx, Slot slot) {
+  if (dead_letters_) dead_letters_->publish(ctx, slot);
+  return dead_letters_ != nullptr;
 }
 
 void Projector::apply(Context& ctx, Slot slot) {
@@ -173,16 +198,14 @@ void Projector::apply(Context& ctx, Slot slot) {
   loop_.pend(ctx, slot);
 }
 
-void Projector::on_failed(Context& ctx, Receipt receipt, const Failure& failure) {
-  const Entry& entry = batch_.entries[receipt];
-  ctx.record(kNotShown, entry.source, entry.event.key, entry.event.version);
-  is_failing_ = failure.action != FailurePolicy::Action::skip;
+void Projector::on_failed(Context&, Receipt, const Failure&) {
+  is_failing_ = rules_.failure.keeps_event();
 }
 
 void Projector::finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) {
   if (verdict == Verdict::block) step_ = Step::blocked;
-  if (verdict != Verdict::skip) return;
-  journal(ctx).handled(ctx.self(), event, Handling::discarded);
+  if (verdict != Verdict::skip && verdict != Verdict::dead_letter) return;
+  journal(ctx).handled(ctx.self(), event, verdict == Verdict::skip ? Handling::discarded : Handling::set_aside);
   batch_.entries.erase(batch_.entries.begin() + static_cast<std::ptrdiff_t>(receipt));
 }
 
@@ -233,29 +256,23 @@ void Projector::compact(Storage& storage) const {
 
 void Projector::show_batch(Context& ctx) {
   compact(ctx.storage());
-  for (const Entry& entry : batch_.entries) {
-    const StoredEvent& event = entry.event;
+  for (std::size_t at = 0; at < batch_.entries.size(); ++at) {
+    const auto& [event, source] = batch_.entries[at];
     const std::int64_t count = evolve(event);
     // A later version replaces a value that the view ignores, but not an increment.
     const bool is_dropped = count == 0 && find_event_domain(event.what.id()) != nullptr;
     if (count > 0)
-      record(ctx, is_served_ ? kProjected : kProjectedAnew, entry, count);
+      ctx.record(is_served_ ? kProjected : kProjectedAnew, source, count, event.key, event.version);
     else if (rules_.records_messages)
       ctx.record(kSuperseded, event.origin.client, event.origin.operation, event.key, is_dropped ? 1 : 0);
     const Handling shown = count > 0 && is_served_ ? Handling::processed : Handling::recognised;
     journal(ctx).handled(ctx.self(), event, is_dropped ? Handling::discarded : shown);
+    loop_.finish(ctx, applied_slots_[at], Verdict::applied);
   }
-  for (const Slot slot : applied_slots_) loop_.finish(ctx, slot, Verdict::applied);
   applied_slots_.clear();
   positions_ = batch_.next;
   behind_ = 0;
   for (std::size_t partition = 0; partition < ends_.size(); ++partition) behind_ += behind_in(partition);
-}
-
-void Projector::record(Context& ctx, Name event, const Entry& entry, std::int64_t count) const {
-  const StoredEvent& change = entry.event;
-  ctx.record(event, entry.source, count, change.key, change.version);
-  if (rules_.records_messages) ctx.record(kMessageCarried, change.origin.client, change.origin.operation, change.key);
 }
 
 // One operation can cause several changes, so an id includes the key and the version.
@@ -300,7 +317,7 @@ void Projector::audit(Context& ctx, Audit& audit) const {
   if (const std::size_t length = ctx.storage().length(log_); !audit.is_running() && length > ctx.storage().first(log_))
     for (const Entry& entry : ctx.storage().entry<Batch>(log_, length - 1).entries) audit.offers_to(self, entry.event);
   // Behind a change that it can never apply, only what the source keeps can still arrive.
-  if (is_failing_ && rules_.failure.exhausted != FailurePolicy::Action::skip) return;
+  if (is_failing_) return;
   if (step_ != Step::idle)
     for (const Entry& entry : batch_.entries) audit.offers_to(self, entry.event);
   for (const EventBatch& batch : waiting_)

@@ -17,6 +17,7 @@
 #include "base/core/distribution.h"
 #include "base/core/flat_table.h"
 #include "parts/consumer/consumer_loop.h"
+#include "parts/consumer/dead_letter_writer.h"
 #include "parts/data/journal.h"
 #include "parts/events/aggregate.h"
 #include "parts/events/event_reader.h"
@@ -54,7 +55,7 @@ class Projector final : private EventSink, private WorkQueue, private ConsumerLo
     KeyShare keys = {};                       // of the entities that it shows
     bool ignores_repeated = false;            // changes that it has already applied
     bool merges_histories = false;            // versions then do not identify changes
-    bool records_messages = false;            // as message_carried
+    bool records_messages = false;            // that it ignores, as message_superseded
     FailurePolicy failure = {};
   };
 
@@ -64,12 +65,13 @@ class Projector final : private EventSink, private WorkQueue, private ConsumerLo
   // At the node's start and restart: recovers the view from disk and resumes reading.
   void start(Context& ctx);
   // These return false if the message or timer is not this projector's.
-  bool on_message(Context& ctx, const Envelope& envelope) { return reader_->on_message(ctx, envelope); }
+  bool on_message(Context& ctx, const Envelope& envelope);
   bool on_timer(Context& ctx, TimerId timer);
   void on_synced(Context& ctx, SyncId sync);
-  void on_reset(Context& ctx, NodeId peer) { reader_->on_reset(ctx, peer); }
-  // Its view is what readers get from now on.
-  void serve() { is_served_ = true; }
+  void on_reset(Context& ctx, NodeId peer);
+  // Its view is what readers get from now on. Only such a projector publishes dead letters, so that a rebuild does not
+  // repeat them. The read model's values outlive it.
+  void serve(Context& ctx, const ParameterValues& values);
   // Frees its disk for another projector.
   void stop(Context& ctx);
   // Completes a stop() that a crash has interrupted. Writes nothing otherwise.
@@ -116,6 +118,7 @@ class Projector final : private EventSink, private WorkQueue, private ConsumerLo
   std::optional<Taken> take(Context& ctx) override;
   const Distribution& service_time(const StoredEvent&) const override { return rules_.time; }
   void apply(Context& ctx, Slot slot) override;
+  bool set_aside(Context& ctx, Slot slot) override;
   void on_failed(Context& ctx, Receipt receipt, const Failure& failure) override;
   void finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) override;
   void write_view(Context& ctx);
@@ -125,7 +128,6 @@ class Projector final : private EventSink, private WorkQueue, private ConsumerLo
   void show_batch(Context& ctx);
   // The count for `projected`; 0 if the event is ignored.
   std::int64_t evolve(const StoredEvent& event);
-  void record(Context& ctx, Name event, const Entry& entry, std::int64_t count) const;
 
   const Rules rules_;
   const Name log_, cell_;
@@ -141,9 +143,10 @@ class Projector final : private EventSink, private WorkQueue, private ConsumerLo
   std::int64_t waiting_events_ = 0;
   Batch batch_;  // in progress
   std::vector<Slot> applied_slots_;  // of the first entries of the batch; the next entry has the worker
-  bool is_failing_ = false;          // at that entry
+  bool is_failing_ = false;          // at that entry, for good
   Step step_ = Step::idle;
   ConsumerLoop loop_;
+  std::unique_ptr<DeadLetterWriter> dead_letters_;
   std::optional<SyncId> sync_;
 };
 

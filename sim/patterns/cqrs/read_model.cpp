@@ -9,8 +9,11 @@
 #include "parts/calls/spans.h"
 #include "parts/consumer/consumer.h"
 #include "parts/data/journal.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
+#include "parts/events/topic_links.h"
 #include "parts/kit/node_kind.h"
+#include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/event_path.h"
 
 namespace orrery {
@@ -56,24 +59,27 @@ constexpr Parameter kRows[] = {
      against(harms::kLoss, "reader",
              "writer: times a gap in the log from when a transaction began[, which leaves a slow commit less time]|"
              "reader: times a gap from when it sees it[, which gives a slow commit the whole timeout]")},
-    {"projection.repeated", ParameterType::choice, "taken", "taken|ignored",
-     "Handling of a change that is delivered twice. taken: apply it again; ignored: detect the duplicate by its "
-     "version, or by its id if it has none, and drop it",
-     against(harms::kRepeats, "ignored", "taken: applies duplicates too|ignored: ignores duplicates by version")},
+    {"projection.idempotent", ParameterType::boolean, "false", "",
+     "Detect a change that is delivered twice by its version, or by its id if it has none, and drop it. With false, "
+     "the change is applied again",
+     against(harms::kRepeats, "true", "false: applies duplicates too|true: ignores duplicates by version")},
     {"projection.poison_key", ParameterType::integer, "none", "0..",
      "Key of an entity whose changes always fail to apply (poison events). If unset, no change fails"},
     {"projection.poison_rate", ParameterType::percent, "0%", "",
      "Percentage of keys whose changes always fail to apply (poison events)"},
     {"projection.restart_after", ParameterType::duration, "10s", "1ms..24h",
      "Delay before the read model is restarted after it exits because of `projection.on_failure: crash`"},
-    {"projection.on_failure", ParameterType::choice, "block", "block|skip|crash",
+    {"projection.on_failure", ParameterType::choice, "block", "block|skip|dead-letter|crash",
      "What the read model does when it fails to apply a change. block: retry forever, blocking all later changes; "
-     "skip: "
-     "drop the change and continue; crash: exit, and restart after projection.restart_after",
+     "skip: drop the change and continue; dead-letter: send it to projection.dead_letters_to and continue; crash: "
+     "exit, and restart after projection.restart_after",
      against(harms::kLoss | harms::kStale | harms::kBacklog, "skip|block", "skip: skips poison events")},
     {"projection.max_attempts", ParameterType::integer, "none", "1..1000000",
      "Attempts to apply a failing change before the read model gives up and applies projection.on_failure. If "
-     "unset, block retries forever, and skip and crash make one attempt"},
+     "unset, block retries forever, and the other actions follow the first attempt"},
+    as_link(LinkType::dead_letters,
+            {"projection.dead_letters_to", ParameterType::group_name, "none", "",
+             "Broker group, or GROUP/TOPIC, that receives the changes given up by projection.on_failure: dead-letter"}),
     {"projection.retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
      "Minimum and maximum delay (backoff) before the read model retries a change that failed"},
     {"partitioned", ParameterType::boolean, "false", "",
@@ -107,9 +113,9 @@ const std::vector<Field>& ReadModel::fields() {
 const std::vector<DomainEvent>& ReadModel::events() {
   static const std::vector<DomainEvent> events = [] {
     std::vector<DomainEvent> all = Service::events;
-    all.insert(all.end(), {kProjected, kProjectedAnew, kRecovered, kMessageCarried, kFedBy, kNotShown, kResumed,
-                           kTooOld, kRebuildBegan, kRebuildEnded, kSuperseded});
-    return all;
+    all.insert(all.end(), {kProjected, kProjectedAnew, kRecovered, kFedBy, kResumed, kTooOld, kRebuildBegan,
+                           kRebuildEnded, kSuperseded, pubsub::kMessageConfirmed});
+    return consuming::events_with(all);
   }();
   return events;
 }
@@ -134,6 +140,8 @@ std::string ReadModel::contradiction(const ParameterValues& values) {
   if (values.word("projection.on_failure") != "crash" &&
       values.duration("projection.restart_after") != FailurePolicy().restart_after)
     return "projection.restart_after requires projection.on_failure: crash";
+  if (values.has("projection.dead_letters_to") != (values.word("projection.on_failure") == "dead-letter"))
+    return "projection.on_failure: dead-letter and projection.dead_letters_to require each other";
   return Service::contradiction(values);
 }
 
@@ -148,7 +156,7 @@ std::string ReadModel::misfit(const GroupSpec& group) {
       !is_paired(values, group.nodes.size()))
     return fmt::format("projection.gaps: remember tracks one log, but '{}' has one per instance; use wait",
                        source.name);
-  return {};
+  return topic_clash(group);
 }
 
 Projector::Rules ReadModel::rules(Context& ctx) const {
@@ -160,7 +168,7 @@ Projector::Rules ReadModel::rules(Context& ctx) const {
                                                   : Checkpoint::before_view;
   rules.batch = values().integer("projection.batch");
   rules.time = values().distribution("projection.service_time");
-  rules.ignores_repeated = values().word("projection.repeated") == "ignored";
+  rules.ignores_repeated = values().boolean("projection.idempotent");
   const FailurePolicy::Action action = FailurePolicy::action_of(values().word("projection.on_failure"));
   rules.failure = {action == FailurePolicy::Action::block ? 0 : 1, values().duration_range("projection.retry_backoff"),
                    action, values().duration("projection.restart_after")};
@@ -190,7 +198,7 @@ void ReadModel::on_start(Context& ctx) {
   rules_.records_messages = path.has_publishers;
   if (const Which* which = ctx.storage().read<Which>(kWhich)) which_ = *which;
   served_ = make_projector(which_.served);
-  served_->serve();
+  served_->serve(ctx, values());
   served_->start(ctx);
   if (which_.is_rebuilding) {
     rebuilt_ = make_projector(which_.served + 1);
@@ -270,7 +278,7 @@ void ReadModel::settle(Context& ctx) {
     ctx.storage().write(kWhich, which_, kWhichSize);
     served_->stop(ctx);
     served_ = std::move(rebuilt_);
-    served_->serve();
+    served_->serve(ctx, values());
     ctx.storage().sync();
     ctx.record(kRebuildEnded, kNoNode, served_->position(), replaced);
     journal(ctx).rebuilds(ctx.self(), true);

@@ -7,6 +7,7 @@
 
 #include "parts/clients/client_events.h"
 #include "parts/consumer/log_follower.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/kit/node_kind.h"
 #include "parts/pubsub/broker_events.h"
@@ -88,8 +89,8 @@ const Parameters& Relay::parameters() {
 }
 
 const std::vector<DomainEvent> Relay::events{
-    kRelayBegan, kRelayed,          kReadConfirmed,   kPositionGone,   kMessageCarried,
-    kFedBy,      kLogPositionReset, client::kRetried, client::kGaveUp, pubsub::kMessageConfirmed};
+    consuming::kMessageBegun, consuming::kMessageDone, kRelayBegan, kReadConfirmed, kPositionGone, kFedBy,
+    kLogPositionReset, client::kRetried, client::kGaveUp, pubsub::kMessageConfirmed};
 
 std::string Relay::contradiction(const ParameterValues& values) {
   if (values.has("election") && values.has("confirm_every"))

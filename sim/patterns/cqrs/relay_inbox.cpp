@@ -5,7 +5,6 @@
 
 #include "parts/consumer/log_follower.h"
 #include "parts/data/log_capture.h"
-#include "parts/events/cqrs_events.h"
 #include "parts/pubsub/event_path.h"
 #include "patterns/cqrs/outbox_reader.h"
 
@@ -24,7 +23,6 @@ class RelayInbox final : public Inbox {
 
   void start(Context& ctx, const Positions& handed_down) override {
     source_ = source_of_instance(values_, ctx.peers().size(), ctx.position());
-    carries_messages_ = EventPath(values_, ctx.peers().size()).has_publishers;
     collects_since_ = ctx.clock();
     KeyShare keys;
     if (values_.word("shares") == "entities" && !values_.has("election"))
@@ -50,16 +48,13 @@ class RelayInbox final : public Inbox {
     if (!has_work(ctx.is_stopping()) || !collect(ctx)) return {};
     collected_ = std::max<std::int64_t>(0, collected_ - 1);
     const LogFollower::Item& item = *log_->take();
-    return Taken{item.ticket, item.event};
+    return Taken{.receipt = item.ticket, .event = item.event, .number = item.event.version, .behind = item.behind};
   }
 
   void on_pending(Context& ctx, Receipt) override { collects_since_ = ctx.clock(); }
 
   void finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict) override {
-    const LogFollower::Item& item = log_->item(receipt);
     journal(ctx).handled(ctx.self(), event, Handling::processed);
-    ctx.record(cqrs::kRelayed, item.source, item.position, event.key, event.version);
-    if (carries_messages_) ctx.record(cqrs::kMessageCarried, event.origin.client, event.origin.operation, event.key);
     log_->finish(ctx, receipt);
   }
 
@@ -133,8 +128,7 @@ class RelayInbox final : public Inbox {
   const Duration batch_wait_;
   std::shared_ptr<const GroupSpec> source_;
   std::unique_ptr<LogFollower> log_;
-  bool carries_messages_ = false;  // from publishers, which only their operation identifies
-  std::int64_t collected_ = 0;     // changes that no longer wait for their batch
+  std::int64_t collected_ = 0;  // changes that no longer wait for their batch
   Instant collects_since_;
   TimerId batch_due_;
 };

@@ -6,8 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "parts/events/cqrs_events.h"
-#include "parts/events/event_sourcing_events.h"
 #include "parts/kit/measure.h"
 #include "parts/kit/node_kind.h"
 #include "parts/kit/system_graph.h"
@@ -37,12 +35,8 @@ bool records_any(const NodeKind& kind, const CountedEvents& events) {
   return std::ranges::any_of(kind.events, [&](const DomainEvent& event) { return events.contains(event.id()); });
 }
 
-// It needs a Record for the end of each item. An MQTT client only receives messages, so it has no work to finish.
-bool has_unfinished_work(const NodeKind& kind) {
-  if (effect_of(kind) == ConsumerRole::Effect::none) return false;
-  return processes_messages(kind) ||
-         records_any(kind, {cqrs::kProjected, cqrs::kRelayed, event_sourcing::kEventHandled});
-}
+// An MQTT client only receives messages, so it has no work to finish.
+bool has_unfinished_work(const NodeKind& kind) { return effect_of(kind) != ConsumerRole::Effect::none; }
 
 // The unfinished work of all consumers of a system.
 class UnfinishedWork {

@@ -25,7 +25,7 @@ bool may_skip(const EventPath& path, const ParameterValues& view) {
     return !has_event_log(*store->kind) && (!store->values.has("data") || store->values.word("data") == "key-value");
   };
   return (may_hold_back(path) || path.has_publishers) && !path.merges_histories &&
-         view.word("projection.repeated") == "ignored" && view.word("projection.commit") != "before-view" &&
+         view.boolean("projection.idempotent") && view.word("projection.commit") != "before-view" &&
          std::ranges::all_of(path.stores, holds_values);
 }
 

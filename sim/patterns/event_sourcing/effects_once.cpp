@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "parts/data/commit_history.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/protocol/service_events.h"
 #include "parts/pubsub/broker_events.h"
@@ -45,10 +46,10 @@ void EffectsOnce::on_source(const Record& event) {
 }
 
 void EffectsOnce::on_handler(const Record& event) {
-  if (!subscribed_ && event.name == kHandlerSubscribed.id()) subscribed_ = event.time;
-  if (event.name == kActedOn.id() && event.a < first_new_position_.value_or(0))
+  if (!subscribed_ && event.name == consuming::kSubscribed.id()) subscribed_ = event.time;
+  if (event.name == consuming::kMessageBegun.id() && event.b < first_new_position_.value_or(0))
     violate(event, fmt::format("{} acts on event {}, which was stored before the handler subscribed",
-                               handlers_.name(event.node), event.a));
+                               handlers_.name(event.node), event.b));
   const bool is_effect = event.name == service::kEffectApplied.id();
   if (!is_effect && event.name != kCallsBegun.id()) return;
   exercise();

@@ -6,6 +6,7 @@
 
 #include "parts/calls/call_events.h"
 #include "parts/consumer/reader_inbox.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/kit/node_kind.h"
@@ -80,9 +81,8 @@ const Parameters EventHandler::parameters{
 const std::vector<Field> EventHandler::fields{
     kReading,     kPosition, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed,
     cqrs::kBehind};
-const std::vector<DomainEvent> EventHandler::events = calls::events_with(
-    {kEventHandled, kActedOn, kCallsBegun, kCompensated, kHandlerSubscribed, kEventRetried, kEventParked, kEventsMissed,
-     kHandlerBlocked, kEventFinished, calls::kPartAnswered, service::kEffectApplied, service::kErrorAnswered});
+const std::vector<DomainEvent> EventHandler::events = consuming::events_with(calls::events_with({consuming::kSubscribed, kCallsBegun, kCompensated, kEventsMissed, calls::kPartAnswered,
+                            service::kEffectApplied, service::kErrorAnswered}));
 const std::vector<std::string_view> EventHandler::orders = calls::orders_with({kReplayParked});
 
 std::unique_ptr<Node> EventHandler::make(const ParameterValues& values) {
@@ -134,15 +134,14 @@ void EventHandler::apply(Context& ctx, Slot slot) {
   calls().call(ctx, subscription(), taken(slot).event, slot, *saga);
 }
 
-void EventHandler::note_calls(Context& ctx, std::int64_t key) {
+void EventHandler::note_calls(Context& ctx) {
   const StoredEvent& event = taken(slot_).event;
-  ctx.record(kActedOn, source_, number(), 1, key);
   ctx.record(kCallsBegun, event.origin.client, event.origin.operation, digest_of(event), event.value);
 }
 
 void EventHandler::before_call(Context& ctx, const steps::Step& step, Operation& operation) {
   if (step.number == kSagaCompensation) ctx.record(kCompensated, source_, number(), 0, taken(slot_).event.key);
-  if (step.number < 0) note_calls(ctx, operation.key);
+  if (step.number < 0) note_calls(ctx);
   Consumer::before_call(ctx, step, operation);
 }
 
@@ -150,7 +149,7 @@ void EventHandler::before_call(Context& ctx, const steps::Step& step, Operation&
 void EventHandler::act(Context& ctx) {
   if (is_idempotent_ && done_.contains(effect())) return complete(ctx, slot_, Inbox::Verdict::recognised);
   if (has_other_calls_) {
-    note_calls(ctx, taken(slot_).event.key);
+    note_calls(ctx);
     return Consumer::apply(ctx, slot_);
   }
   if (calls().empty()) done_.set(effect(), true);

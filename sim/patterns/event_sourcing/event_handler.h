@@ -35,7 +35,7 @@ class EventHandler : public Consumer {
   void before_call(Context& ctx, const steps::Step& step, Operation& operation) override;
   void on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) override;
   void act(Context& ctx);
-  void note_calls(Context& ctx, std::int64_t key);
+  void note_calls(Context& ctx);
   std::int64_t number() const { return taken(slot_).number; }
   std::uint64_t effect() const {
     return static_cast<std::uint64_t>(EventCalls::key_of(subscription(), taken(slot_).event));

@@ -5,6 +5,7 @@
 
 #include "parts/data/journal.h"
 #include "parts/events/aggregate.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/event_reader.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/events/lag_survey.h"
@@ -59,7 +60,7 @@ const Parameters EventStore::parameters = with_subscriptions({
 const std::vector<Field> EventStore::fields{kLogEnd};
 const std::vector<DomainEvent> EventStore::events = with_stored_events(
     {kAppendConflicted, kAppendRepeated, store::kLogRecovered, kSnapshotKept, kTruncated, kStreamDeleted,
-     kSubscriptionBegan, kEventsMissed, kEventRetried, kEventParked, kAnswerLate, service::kEffectApplied});
+     kSubscriptionBegan, kEventsMissed, kEventRetried, consuming::kDeadLettered, kAnswerLate, service::kEffectApplied});
 const std::vector<std::string_view> EventStore::orders{kReplayParked.text(), kTruncateStream.text(),
                                                        kDeleteStream.text()};
 

@@ -40,16 +40,18 @@ class HandledEvents {
   // `late`: for the first time, after a newer event of its stream.
   enum class Order : std::uint8_t { in_order, repeated, late };
 
-  // Takes each `event_handled` of one subscription. A store that has lost events reuses their positions, so the stream
-  // is part of an event's identity.
-  Order add(const Record& handled) {
-    std::set<std::int64_t>& positions = positions_[handled.c];
-    if (!positions.insert(handled.a).second) return Order::repeated;
-    return handled.a < *positions.rbegin() ? Order::late : Order::in_order;
+  // Takes each `message_done` of one subscription. The operation orders the messages that have no number. It also tells
+  // two events apart if a store has lost one and reused its position.
+  Order add(const Record& done) {
+    std::set<Identity>& stream = streams_[done.c];
+    const Identity event{done.b, done.a};
+    if (!stream.insert(event).second) return Order::repeated;
+    return event < *stream.rbegin() ? Order::late : Order::in_order;
   }
 
  private:
-  std::map<std::int64_t, std::set<std::int64_t>> positions_;  // by stream
+  using Identity = std::pair<std::int64_t, OperationNumber>;
+  std::map<std::int64_t, std::set<Identity>> streams_;
 };
 
 }  // namespace orrery::event_sourcing

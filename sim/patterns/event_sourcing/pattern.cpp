@@ -234,8 +234,7 @@ constexpr FaultVerb kOrders[] = {
 
 std::vector<Clue> event_sourcing_clues() {
   using namespace harms;
-  return {{event_sourcing::kHandlerBlocked, Clue::origin, kBacklog, "{node} stopped at an event that kept failing"},
-          {event_sourcing::kSubscriptionBegan, Clue::origin, kRepeats,
+  return {{event_sourcing::kSubscriptionBegan, Clue::origin, kRepeats,
            "{group} resumed delivery to {target} from its last checkpoint", has_amount},
           {event_sourcing::kAppendConflicted, Clue::failure, kFailures, "appends to {group} met version conflicts"},
           {event_sourcing::kEventRetried, Clue::reaction, kRepeats | kBacklog,

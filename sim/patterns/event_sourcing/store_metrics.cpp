@@ -1,9 +1,11 @@
 #include "patterns/event_sourcing/store_metrics.h"
 
+#include "parts/events/consumer_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/kit/node_kind.h"
 #include "parts/kit/window_state.h"
 #include "parts/metrics/request_events.h"
+#include "parts/pubsub/subscription_metrics.h"
 
 namespace orrery {
 
@@ -46,7 +48,7 @@ constexpr Metric kOfStores[] = {
      .unit = MetricUnit::count,
      .help = "Events that the event store set aside in a dead-letter list (parked) because handlers failed to process "
              "them. An event parked twice counts twice",
-     .counts = kEventParked,
+     .counts = consuming::kDeadLettered,
      .summary = "figure",
      .caption = {"event~ parked[ by ]", Aggregation::total, Better::lower}},
     {.name = "events_missed",
@@ -113,7 +115,7 @@ constexpr Metric kOfEventHandlers[] = {
     {.name = "events_handled",
      .unit = MetricUnit::count,
      .help = "Events that event handlers processed successfully, including duplicates",
-     .counts = kEventHandled,
+     .counts = consuming::kMessageDone,
      .summary = "figure",
      .caption = {"event~ processed[ by ]"}},
     {.name = "events_handled_again",
@@ -132,8 +134,8 @@ constexpr Metric kOfEventHandlers[] = {
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
      .help = "How far event handlers lag behind the event store: the number of newer events already stored when an "
-             "event is delivered. One sample per processed event",
-     .samples = {kEventHandled, &Record::b},
+             "event is delivered. One sample per attempt",
+     .samples = {consuming::kMessageBegun, &Record::c},
      .summary = "p50 max",
      .caption = {"backlog of events[ for ]", Aggregation::trailing, Better::lower}},
     {.name = "compensations",
@@ -164,7 +166,7 @@ constinit const MetricFamily command_handler_metrics{
     make_measure<CommandsMeasure>};
 constinit const MetricFamily event_handler_metrics{
     "events to handle",
-    [](const NodeKind& kind) { return std::ranges::count(kind.events, kEventHandled.id(), &DomainEvent::id) > 0; },
+    [](const NodeKind& kind) { return effect_of(kind) == ConsumerRole::Effect::calls && !processes_messages(kind); },
     kOfEventHandlers, make_measure<HandlerMeasure>};
 
 void StoreMeasure::on_event(const Record& event) {
@@ -189,7 +191,7 @@ std::optional<double> StoreMeasure::figure(std::string_view metric, std::string_
 }
 
 void HandlerMeasure::on_event(const Record& event) {
-  if (event.name != kEventHandled.id()) return;
+  if (event.name != consuming::kMessageDone.id()) return;
   const HandledEvents::Order order = handled_.add(event);
   if (order == HandledEvents::Order::repeated) again_.add(event.time);
   if (order == HandledEvents::Order::late) out_of_order_.add(event.time);

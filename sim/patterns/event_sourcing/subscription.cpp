@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "parts/data/journal.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/events/failure_policy.h"
 
@@ -116,6 +117,7 @@ void Subscription::on_answer(Context& ctx, NodeId from, const EventAnswered& ans
 
 void Subscription::go_on(Context& ctx, const EventLog& log, std::int64_t end) {
   if (next_ < 0) return;
+  log_ = &log;
   check_keep_alives(ctx);
   std::int64_t missed = 0;
   for (; next_ < end && delivery_.backlog() < rules_.buffered_max; ++next_)
@@ -196,7 +198,7 @@ void Subscription::tell(Context& ctx, const Delivery::Unanswered& unanswered) {
 
 void Subscription::park(Context& ctx, NodeId handler, Parked event, std::int64_t attempts) {
   parked_.push_back(event);
-  ctx.record(kEventParked, handler, event.position, attempts, event.key);
+  note_parked(ctx, handler, event.position, attempts);
   if (rules_.delivery.parks_key) {
     last_parked_[event.key] = event.position;
     for (const std::int64_t later : delivery_.park_waiting(event.key)) park_behind(ctx, {later, event.key});
@@ -209,7 +211,12 @@ void Subscription::park_behind(Context& ctx, Parked event) {
   if (event.position <= last_parked_.at(event.key)) return;
   last_parked_[event.key] = event.position;
   parked_.push_back(event);
-  ctx.record(kEventParked, group_, event.position, 0, event.key);
+  note_parked(ctx, group_, event.position, 0);
+}
+
+void Subscription::note_parked(Context& ctx, NodeId handler, std::int64_t position, std::int64_t attempts) const {
+  const StoredEvent* event = log_ != nullptr ? log_->at(position) : nullptr;
+  ctx.record(consuming::kDeadLettered, handler, event != nullptr ? event->origin.operation : 0, attempts, position);
 }
 
 void Subscription::write(Context& ctx) {

@@ -84,11 +84,13 @@ class Subscription {
   void tell(Context& ctx, const Delivery::Unanswered& unanswered);
   void park(Context& ctx, NodeId handler, Parked event, std::int64_t attempts);
   void park_behind(Context& ctx, Parked event);
+  void note_parked(Context& ctx, NodeId handler, std::int64_t position, std::int64_t attempts) const;
   void write(Context& ctx);
   void checkpoint_if_due(Context& ctx);
 
   const NodeId group_;  // the first of its event handlers
   const std::string cell_;
+  const EventLog* log_ = nullptr;  // the store's; known before the first delivery
   const SubscriptionRules rules_;
   Delivery delivery_;
   std::map<NodeId, KeepAlive> handlers_;

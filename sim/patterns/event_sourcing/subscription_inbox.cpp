@@ -54,17 +54,19 @@ class SubscriptionInbox final : public EventInbox {
     handed_ = std::move(waiting_.front());
     waiting_.pop_front();
     is_handling_ = true;
-    return Taken{.event = handed_.event, .number = handed_.position};
+    return Taken{.event = handed_.event, .number = handed_.position, .behind = behind()};
   }
 
   std::optional<std::int64_t> deliveries(Receipt, bool) const override { return handed_.attempt; }
 
+  bool source_gives_up() const override { return true; }
+
   void on_failed(Context& ctx, Receipt, const Failure& failure) override {
-    if (failure.is_poison) note_poison(ctx, entry());
+    if (failure.is_poison) note_poison(ctx, handed_.event);
   }
 
   void finish(Context& ctx, Receipt, const StoredEvent&, Verdict verdict) override {
-    note_verdict(ctx, entry(), verdict);
+    note_verdict(ctx, handed_.event, verdict, behind());
     is_handling_ = false;
     if (!answers_first_)
       answer(ctx, handed_,
@@ -90,7 +92,7 @@ class SubscriptionInbox final : public EventInbox {
   static constexpr Duration kSubscribeEvery = Duration::seconds(1);
   static constexpr Duration kReconnectBackoff = Duration::milliseconds(200);
 
-  Entry entry() const { return {handed_.event, handed_.position, handed_.end - handed_.position - 1}; }
+  std::int64_t behind() const { return handed_.end - handed_.position - 1; }
 
   // Repeated, because a store that has restarted knows no subscribers.
   void subscribe(Context& ctx, bool is_first) {

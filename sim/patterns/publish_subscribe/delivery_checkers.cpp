@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "engine/faults/fault.h"
+#include "parts/events/consumer_events.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
 #include "parts/pubsub/mqtt/mqtt_events.h"
@@ -91,7 +92,7 @@ void PartitionOrder::on_batch(const RecordBatch& batch) {
         }
     is_disk_lost_ = is_disk_lost_ || (has_new_disk(record) && !consumers_.position(record.node));
     if (record.kind != RecordKind::event || !consumers_.position(record.node)) continue;
-    if (record.name == kMessageBegun.id()) on_begun(record);
+    if (record.name == consuming::kMessageBegun.id()) on_begun(record);
     if (record.name == kOffsetReset.id()) partitions_[static_cast<std::int32_t>(record.a)].begun.clear();
     if (record.name != kPartitionTaken.id()) continue;
     const auto number = static_cast<std::int32_t>(record.a);
@@ -160,7 +161,7 @@ void OneOwner::commit(const Record& committed) {
 void CommittedReads::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event) continue;
-    if (record.name == kMessageBegun.id() && consumers_.position(record.node)) on_begun(record);
+    if (record.name == consuming::kMessageBegun.id() && consumers_.position(record.node)) on_begun(record);
     if (!brokers_.position(record.node) || leaders_.is_outdated(record)) continue;
     if (record.name == kMessageStored.id()) stored_[record.b] = {record.peer, record.a};
     if (record.name == kTransactionReached.id()) partitions_[record.a].push_back({record.peer, offset_in(record.b)});
@@ -314,7 +315,7 @@ void KeyOrder::on_batch(const RecordBatch& batch) {
 }
 
 void KeyOrder::on_event(const Record& event, Subscription& subscription) {
-  const bool is_put_aside = event.name == kDeadLettered.id();
+  const bool is_put_aside = event.name == consuming::kDeadLettered.id();
   if (const auto failed = std::exchange(subscription.failed, std::nullopt); failed && !is_put_aside)
     call_back(*failed, subscription);
   if (event.name == kSought.id()) subscription = {};
@@ -365,7 +366,7 @@ void SessionDelivery::on_batch(const RecordBatch& batch) {
     if (record.kind != RecordKind::event) continue;
     if (record.node == broker_ && record.name == kSessionsSaved.id()) is_saved_ = record.b == 1;
     if (record.node == broker_ && record.name == kSessionsRestored.id()) on_restored();
-    if (record.name == kMessageBegun.id() && clients_.position(record.node)) on_received(record);
+    if (record.name == consuming::kMessageBegun.id() && clients_.position(record.node)) on_received(record);
     if (!clients_.position(record.peer)) continue;
     if (record.name == kClientConnected.id()) on_connected(record);
     if (record.name == kTakenOver.id() || record.name == kConnectionLost.id())

@@ -8,6 +8,7 @@
 #include "engine/faults/fault_effects.h"
 #include "engine/faults/selector.h"
 #include "parts/calls/policies.h"
+#include "parts/events/consumer_events.h"
 #include "parts/kit/pattern.h"
 #include "parts/protocol/health_probe.h"
 #include "parts/pubsub/broker_events.h"
@@ -22,7 +23,6 @@
 #include "patterns/publish_subscribe/followed_products.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
-#include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/kafka/kafka_reader.h"
 #include "patterns/publish_subscribe/kinds.h"
 #include "patterns/publish_subscribe/publisher.h"
@@ -288,7 +288,7 @@ std::vector<Clue> publish_subscribe_clues() {
           {kNotQueued, Clue::origin, kLoss, "{group} dropped messages because its queue for {peer} was full"},
           {kLogCut, Clue::origin, kLoss, "{node} truncated its log to match a new leader"},
           {kAlarmBegan, Clue::origin, kRequests, "a memory alarm at {node} blocked publishers"},
-          {kConsumerBlocked, Clue::origin, harms::kBacklog, "{node} stopped at a message that kept failing"},
+          {consuming::kConsumerBlocked, Clue::origin, harms::kBacklog | kStale, "{node} stopped at a message that kept failing"},
           {kPollIntervalExceeded, Clue::origin, harms::kBacklog | kRepeats,
            "{node} exceeded max_poll_interval and left its group"},
           {kCommitRefused, Clue::origin, kRepeats, "{group} rejected an offset commit of {target} after a rebalance"},
@@ -302,13 +302,13 @@ std::vector<Clue> publish_subscribe_clues() {
            [](const Record& moved) { return moved.a > 1; }},
           {kConnectionLost, Clue::origin, kStalls | kLoss | kRepeats, "{group} lost its connection to {peers}"},
           {kPushPaused, Clue::reaction, harms::kBacklog, "{group} backed off after failed pushes to {peers}"},
-          {kWorkFailed, Clue::reaction, harms::kBacklog,
+          {consuming::kWorkFailed, Clue::reaction, harms::kBacklog | kStale,
            "{nodes} retried failing messages[ without limit ({=max_attempts=0})]",
            [](const Record& failure) { return failure.b > 3; }},
           {kRebalanceBegan, Clue::reaction, harms::kBacklog,
            "a rebalance of {target} began at {time}[, which can wait for the old session of {stopped} ({>session})]",
            has_amount},
-          {kDeadLettered, Clue::reaction, harms::kBacklog | kLoss, "{group} gave up on messages after {b} attempt{s}",
+          {consuming::kDeadLettered, Clue::reaction, harms::kBacklog | kLoss | kStale, "{group} gave up on messages after {b} attempt{s}",
            [](const Record& letter) { return letter.b > 0; }},
           {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}",
            [](const Record& ended) { return ended.b > 0; }},

@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "parts/events/consumer_events.h"
 #include "parts/kit/system_graph.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/delivery_account.h"
@@ -17,7 +18,7 @@ void DeliveryAccount::owe_from_start(const GroupSpec& consumers) {
 NodeId DeliveryAccount::consumer_giving_up(const Record& record) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
   if (record.kind != RecordKind::event) return kNoNode;
-  if (!is(kDeadLettered) && !is(kExpired) && !is(kOffsetOutOfRange) && !is(kSought)) return kNoNode;
+  if (!is(consuming::kDeadLettered) && !is(kExpired) && !is(kOffsetOutOfRange) && !is(kSought)) return kNoNode;
   return member(record.node) != nullptr ? record.node : member(record.peer) != nullptr ? record.peer : kNoNode;
 }
 

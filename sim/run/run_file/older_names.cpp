@@ -50,7 +50,9 @@ void migrate_values(const YamlNode& scenario, std::string_view list, std::string
 
 }  // namespace
 
-void RecordRenames::add(NameKind kind, std::string_view from, std::string_view to) {
+void RecordRenames::add(NameKind kind, std::string_view from, std::string_view to, std::string_view fields) {
+  if (fields == migration::Rename::kRetired) return;
+  if (!fields.empty()) fields_.emplace(name_id(from), fields);
   if (kind == NameKind::event) events_.emplace(name_id(from), name_id(to));
   if (kind == NameKind::fault) verbs_.emplace(name_id(from), name_id(to));
 }
@@ -61,6 +63,15 @@ NameId RecordRenames::renamed(RecordKind kind, NameId name) const {
 }
 
 Record RecordRenames::renamed(Record record) const {
+  if (const auto moved = fields_.find(record.name); moved != fields_.end() && record.kind == RecordKind::event) {
+    const auto value = [old = record](char field) {
+      return field == 'a' ? old.a : field == 'b' ? old.b : field == 'c' ? old.c : 0;
+    };
+    if (moved->second[0] == '-') record.peer = kNoNode;
+    record.a = value(moved->second[1]);
+    record.b = value(moved->second[2]);
+    record.c = value(moved->second[3]);
+  }
   record.name = renamed(record.kind, record.name);
   if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended)
     record.a = static_cast<std::int64_t>(replacement_in(verbs_, static_cast<NameId>(record.a)));

@@ -15,8 +15,8 @@ namespace orrery::run_file {
 // Replaces the names of events and fault verbs in Records.
 class RecordRenames {
  public:
-  // Other kinds of names are not in Records.
-  void add(migration::NameKind kind, std::string_view from, std::string_view to);
+  // Other kinds of names are not in Records. `fields` is as in migration::Rename.
+  void add(migration::NameKind kind, std::string_view from, std::string_view to, std::string_view fields = {});
   bool empty() const { return events_.empty() && verbs_.empty(); }
 
   NameId renamed(RecordKind kind, NameId name) const;
@@ -24,6 +24,7 @@ class RecordRenames {
 
  private:
   std::map<NameId, NameId> events_, verbs_;
+  std::map<NameId, std::string_view> fields_;  // by the old name
 };
 
 // `result` is the JSON of a RunResult, and `scenario` the tree of its scenario.

@@ -22,9 +22,7 @@ inline constexpr Name kOwnRefusals[] = {calls::kBreakerRefused,  calls::kThrottl
 inline constexpr Name kServerRefusals[] = {service::kQueueFull, service::kCodelDropped, service::kRequestExpired,
                                            service::kErrorAnswered};
 inline constexpr Name kProcessingBegins[] = {"message_begun", "event_calls_begun"};
-inline constexpr Name kProcessingEnds[] = {"message_done", "result_published", "event_handled", "work_failed",
-                                           service::kEffectApplied};
-inline constexpr Name kVersionsApplied[] = {"projected", "relayed"};  // b: the entity, c: its version
+inline constexpr Name kProcessingEnds[] = {"message_done", "result_published", "work_failed", service::kEffectApplied};
 inline constexpr std::pair<Name, Name> kWaitTimers[] = {
     {calls::kPause, spans::kBackoff}, {calls::kStepDelayed, spans::kDelay}, {calls::kStepWorked, spans::kWork}};
 

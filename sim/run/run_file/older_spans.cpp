@@ -240,6 +240,11 @@ class SpanConverter {
   void read_consumer_event(const Record& record) {
     const auto is_open = [](const SpanDraft& span) { return span.role == Role::processing && span.is_open(); };
     const Span processing{Role::processing, record.node};
+    const bool is_unnamed_end = record.name == name_id("message_done") && record.a == 0;  // it has no operation
+    const auto apply_version = [&](std::int64_t key, std::int64_t version) {
+      if (const auto writer = writers_.find({key, version}); writer != writers_.end())
+        end(begin(processing, writer->second, 0), End::ok);
+    };
     const auto producer = producers_.find(record.a);
     if (record.name == name_id("message_stored") && producer != producers_.end() &&
         producer->second->role == Role::request) {
@@ -255,13 +260,13 @@ class SpanConverter {
       subject() = open != nullptr
                       ? open
                       : &begin(processing, producer != producers_.end() ? producer->second : nullptr, record.a);
+    } else if (record.name == name_id("projected")) {
+      apply_version(record.b, record.c);
+    } else if (is_unnamed_end && file_.info().nodes[index(record.node)].kind == "relay") {
+      apply_version(record.c, record.b);
     } else if (is_among(record, kProcessingEnds)) {
-      SpanDraft* open =
-          record.name == name_id("event_handled") ? subject() : drafts_.latest(record.node, record.a, is_open);
+      SpanDraft* open = is_unnamed_end ? subject() : drafts_.latest(record.node, record.a, is_open);
       if (open != nullptr && is_open(*open)) end(*open, record.name == name_id("work_failed") ? End::failed : End::ok);
-    } else if (const auto writer = writers_.find({record.b, record.c});
-               is_among(record, kVersionsApplied) && writer != writers_.end()) {
-      end(begin(processing, writer->second, 0), End::ok);
     }
   }
 

@@ -240,8 +240,8 @@ class RunFile::Impl {
 
   void add_current_names(std::string_view stored) {
     for (const migration::NameKind kind : {migration::NameKind::event, migration::NameKind::fault})
-      if (const std::string current = migration::current_name(kind, stored); current != stored)
-        renames_.add(kind, stored, names_.intern_text(current).text());
+      if (const migration::Rename* rename = migration::find_rename(kind, stored))
+        renames_.add(kind, stored, names_.intern_text(rename->name).text(), rename->fields);
   }
 
   void load_nodes() {

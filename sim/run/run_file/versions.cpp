@@ -22,7 +22,7 @@ class FormerFingerprint final : public Sink {
  public:
   FormerFingerprint() {
     for (const migration::Rename& rename : migration::renames())
-      renames_.add(rename.kind, rename.name, rename.old_name);
+      if (rename.fields.empty()) renames_.add(rename.kind, rename.name, rename.old_name);
   }
 
   void on_batch(const RecordBatch& batch) override {

@@ -139,6 +139,8 @@ void migrate_observation(std::string_view kind, std::string_view writer, YamlNod
     if (replace("state", "version", "event", "event_stored")) erase(condition, "during");
     if (!writer.empty() && replace("event", "write_conflicted", "event", "retried"))
       condition.find("of")->value.text = writer;
+  } else if (kind == "event-handler" || kind == "consumer" || kind == "subscriber") {
+    replace("event", "event_retried", "event", "work_failed");
   } else if (kind == "kv-client" && replace("event", "retried", "metric", "retries")) {
     count_as_metric(condition);
   } else if (kind == "kv-client" && child(condition, "is") != nullptr &&

@@ -23,7 +23,10 @@ class LessonStep {
       if (!runs->entries.empty()) shown_ = runs_.at(runs->entries.front().key);
     }
     if (YamlNode* moments = node_below(root, "moments")) {
-      for (const YamlEntry& moment : moments->entries) own_names_.insert(moment.key);
+      for (const YamlEntry& moment : moments->entries) {
+        own_names_.insert(moment.key);
+        moment_events_[moment.key] = rename_in(moment.value);
+      }
       for (YamlEntry& moment : moments->entries) migrate_moment(moment.value);
     }
     for_each_below(root, "steps", [&](YamlNode& step) { migrate_in_step("", step); });
@@ -47,12 +50,32 @@ class LessonStep {
     return own_names_.contains(name) ? WordChanges() : changes_in_name(NameKind::event, name);
   }
 
+  static const Rename* rename_in(const YamlNode& moment) {
+    return find_rename(NameKind::event, text_at(moment, "event"));
+  }
+
   void migrate_moment(YamlNode& moment) {
+    const Rename* rename = rename_in(moment);
     if (moment.is_text()) respelling_.change_text(moment, changes_in_moment_name(moment.text));
     if (YamlNode* event = node_below(moment, "event"))
       respelling_.change_text(*event, changes_in_name(NameKind::event, event->text));
+    if (YamlNode* where = node_below(moment, "where"); where != nullptr && rename != nullptr)
+      for (YamlEntry& property : where->entries) property.key = rename->field_for(property.key);
+    if (YamlNode* where = node_below(moment, "where")) migrate_in_step("figures", *where);
     for (const char* key : {"at", "after", "before"})
       if (YamlNode* other = node_below(moment, key)) migrate_moment(*other);
+  }
+
+  // `reference` is MOMENT or MOMENT.PROPERTY.
+  WordChanges changes_in_reference(std::string_view reference) const {
+    const std::string_view name = reference.substr(0, reference.find('.'));
+    WordChanges changes = changes_in_moment_name(name);
+    const auto own = moment_events_.find(name);
+    const Rename* rename = own != moment_events_.end() ? own->second : find_rename(NameKind::event, name);
+    if (const std::string_view property = reference.substr(std::min(name.size() + 1, reference.size()));
+        rename != nullptr && rename->field_for(property) != property)
+      changes.push_back({property, rename->field_for(property)});
+    return changes;
   }
 
   // `key` is the key of the node, or of the list that holds it.
@@ -105,8 +128,7 @@ class LessonStep {
         skip("count ") || skip("all ") || skip("time from ") || (term.contains('.') && !term.contains(' '));
     if (!has_moments) return changes_in_words(term);
     WordChanges changes;
-    for (const std::string_view moment : unquoted_parts(term, " to "))
-      append(changes, changes_in_moment_name(moment.substr(0, moment.find('.'))));
+    for (const std::string_view moment : unquoted_parts(term, " to ")) append(changes, changes_in_reference(moment));
     return changes;
   }
 
@@ -114,6 +136,7 @@ class LessonStep {
   Respelling& respelling_;
   ScenarioStep shown_;  // of the run that the current step shows
   std::map<std::string, ScenarioStep, std::less<>> runs_;
+  std::map<std::string, const Rename*, std::less<>> moment_events_;  // by the name of a moment
   std::set<std::string, std::less<>> own_names_;  // of moments and faults, which hide an event of the same name
 };
 

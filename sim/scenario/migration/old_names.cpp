@@ -16,6 +16,10 @@ namespace {
 
 using enum NameKind;
 
+constexpr Rename merged(std::string_view old_name, std::string_view name, std::string_view fields) {
+  return {.kind = event, .old_name = old_name, .name = name, .fields = fields};
+}
+
 // CHANGELOG.md has the same table.
 constexpr Rename kRenames[] = {
     {event, "buried", "stream_deleted"},
@@ -32,6 +36,15 @@ constexpr Rename kRenames[] = {
     {event, "stayed_too_long", "poll_interval_exceeded"},
     {event, "taken_back", "message_requeued"},
     {event, "too_many_copies", "shadow_skipped"},
+    merged("acted_on", "message_done", Rename::kRetired),
+    merged("change_failed", "work_failed", "---a"),
+    merged("event_finished", "message_done", Rename::kRetired),
+    merged("event_handled", "message_done", "--ac"),
+    merged("event_parked", "dead_lettered", "p-ba"),
+    merged("handler_blocked", "consumer_blocked", "--bc"),
+    merged("handler_subscribed", "subscribed", "pabc"),
+    merged("message_carried", "message_done", Rename::kRetired),
+    merged("relayed", "message_done", "--cb"),
     {fault, "bury-stream", "delete-stream"},
     {fault, "give-up-shard", "abandon-shard"},
     {fault, "weigh-endpoint", "set-endpoint-weight"},
@@ -97,6 +110,7 @@ constexpr Rename kRenames[] = {
     {setting, "projection.holes", "projection.gaps", "read-model"},
     {setting, "projection.on_poison", "projection.on_failure", "read-model", ValueChange::failure_action},
     {setting, "projection.poison", "projection.poison_key", "read-model"},
+    {setting, "projection.repeated", "projection.idempotent", "read-model", ValueChange::duplicates},
     {setting, "projection.time", "projection.service_time", "read-model"},
     {setting, "remembers", "idempotency_ttl", "read-model"},
     {setting, "mends", "repair", "reconciler"},
@@ -131,6 +145,7 @@ std::string note_for(const Rename& rename, std::string_view old_name, std::strin
   const char* values = rename.values == ValueChange::plus_one         ? ", which also counts the first attempt"
                        : rename.values == ValueChange::start_position ? ", with the values earliest and latest"
                        : rename.values == ValueChange::failure_action ? ", with the value block for stop"
+                       : rename.values == ValueChange::duplicates     ? ", with the value true for ignored"
                                                                       : "";
   return fmt::format("'{}' was renamed to '{}'{}", old_name, name, values);
 }
@@ -161,10 +176,17 @@ std::string Rename::converted(std::string_view value) const {
   if (values == ValueChange::start_position && value == "now") return "latest";
   if (values == ValueChange::failure_action && value == "stop") return "block";
   if (values == ValueChange::failure_action && value == "park") return "dead-letter";
+  if (values == ValueChange::duplicates && value == "ignored") return "true";
+  if (values == ValueChange::duplicates && value == "taken") return "false";
   if (const auto number = read_integer(value);
       values == ValueChange::plus_one && number && *number < std::numeric_limits<std::int64_t>::max())
     return std::to_string(*number + 1);
   return std::string(value);
+}
+
+std::string Rename::field_for(std::string_view property) const {
+  const std::size_t at = fields != kRetired && property.size() == 1 ? fields.find(property, 1) : std::string_view::npos;
+  return std::string(at != std::string_view::npos ? std::string_view("pabc").substr(at, 1) : property);
 }
 
 std::string current_name(NameKind kind, std::string_view name) {

@@ -173,7 +173,7 @@ class Design(Builder):
 
     def add_read_model(self, source, _depth):
         projection = {"commit": self.pick("with-view", "with-view", "after-view", "before-view"),
-                      "repeated": self.pick("taken", "ignored"),
+                      "idempotent": self.pick(False, True),
                       **self.maybe("numbers" in self.groups[source].get("feed", {}),
                                    gaps=self.pick("wait", "skip", "remember")),
                       **self.maybe(0.1, poison_key=self.draw_poison_key(), on_failure="skip")}

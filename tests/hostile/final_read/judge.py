@@ -49,9 +49,10 @@ class History:
                 "FROM operations JOIN nodes ON nodes.id = node JOIN names ON names.id = operations.name "
                 "ORDER BY invoked")]
             self.events = run.execute(
-                'SELECT "group", text, time, a, b FROM events JOIN nodes ON nodes.id = node '
+                'SELECT "group", text, time, a, iif(text = \'message_done\', c, b) '
+                'FROM events JOIN nodes ON nodes.id = node '
                 "JOIN names ON names.id = events.name "
-                "WHERE text IN ('fell_back', 'routes_moved', 'relayed', 'effect_applied')").fetchall()
+                "WHERE text IN ('fell_back', 'routes_moved', 'message_done', 'effect_applied')").fetchall()
             self.last_crash = dict(run.execute(
                 'SELECT "group", max(time) FROM events JOIN nodes ON nodes.id = node '
                 "JOIN kinds ON kinds.id = events.kind WHERE text = 'crashed' GROUP BY 1"))
@@ -94,7 +95,7 @@ class History:
 
     def relays(self, relay):
         """The relay published a change or a message with the write's key."""
-        keys = {b for group, name, _, _, b in self.events if group == relay and name == "relayed"}
+        keys = {b for group, name, _, _, b in self.events if group == relay and name == "message_done"}
         return lambda write: write.key in keys
 
     def effects(self, consumer):

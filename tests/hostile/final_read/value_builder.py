@@ -112,7 +112,7 @@ class ValueBuilder(Builder):
         return consumer
 
     def add_view(self, source):
-        projection = {"repeated": "ignored", **self.risk(0.7, repeated="taken"),
+        projection = {"idempotent": True, **self.risk(0.7, idempotent=False),
                       **self.risk(0.5, commit=self.pick("after-view", "before-view")),
                       **self.risk(0.3, poison_key=self.pick(1, 2, 3), on_failure="skip")}
         view = self.add("view", "read-model", workers=8, service_time="1ms", projection=projection,

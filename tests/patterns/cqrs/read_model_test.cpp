@@ -131,7 +131,7 @@ system:
   stock: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms, feed: { numbers: at-begin }, deduplicate: true }
   relay: { kind: relay, count: 2, subscribes_to: stock, publishes_to: news, RULES }
   news: { kind: broker }
-  page: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }
+  page: { kind: read-model, subscribes_to: news, projection: { idempotent: true } }
 faults:
   - { every: 2500ms, crash: stock-1, for: 100ms }
   - { every: 3300ms, crash: relay-1, for: 300ms }

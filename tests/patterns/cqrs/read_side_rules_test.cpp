@@ -4,6 +4,7 @@
 #include "parts/data/feed.h"
 #include "parts/data/key_value.h"
 #include "parts/data/log_capture.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "patterns/registry.h"
 #include "scenario/loader.h"
@@ -98,7 +99,7 @@ TEST_CASE("a read model stops at a poison change, or skips it") {
   ReadSide view(std::string("kind: read-model, projection: { poison_key: 1, on_failure: ") +
                 (skips ? "skip }" : "block }"));
   view.project(0, 1);
-  CHECK(view.count(cqrs::kNotShown) == 1);
+  CHECK(view.count(consuming::kWorkFailed) == 1);
   if (skips) view.node.complete_sync();
   view.restart();
   CHECK(view.fetch_position() == (skips ? 1 : 0));

@@ -4,6 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "parts/data/accounts.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/protocol/service_events.h"
 #include "parts/protocol/store_events.h"
@@ -36,7 +37,7 @@ struct Told {
   }
   void acted(std::int64_t position, IdempotencyKey effect) {
     mailer.record(service::kEffectApplied, kStore, position, effect, index(kClient));
-    mailer.record(kActedOn, kStore, position, 0, 7);
+    mailer.record(consuming::kMessageBegun, kClient, position, position);
   }
 
   FakeRun run;

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
+#include "parts/events/consumer_events.h"
 #include "parts/pubsub/broker_events.h"
 #include "run/launch.h"
 #include "run/run.h"
@@ -127,8 +128,8 @@ TEST_CASE("a message that is processed again is recognised long after retention 
     account.on_record({{}, {}, {}, RecordKind::event, node, event.id(), peer, a, b, c});
   };
   const auto is_reread = [&](std::int64_t offset) {
-    report(kConsumer, pubsub::kMessageBegun, kPublisher, offset + 1, pubsub::place_of(0, offset));
-    report(kConsumer, pubsub::kMessageDone, kPublisher, offset + 1, pubsub::place_of(0, offset));
+    report(kConsumer, consuming::kMessageBegun, kPublisher, offset + 1, pubsub::place_of(0, offset));
+    report(kConsumer, consuming::kMessageDone, kPublisher, offset + 1, pubsub::place_of(0, offset));
     return account.done().at(0).is_reread;
   };
   report(kConsumer, pubsub::kPartitionTaken, kBroker, 0, 1);

@@ -89,7 +89,7 @@ const Example& example_of(const NodeKind& kind) {
       {"database",
        {.settings =
             "count: 3, commit: synchronous, heartbeat: 30ms, failover: { after: 200ms }, slots: { failover: true }"}},
-      {"read-model", {.settings = "projection: { repeated: ignored }"}},
+      {"read-model", {.settings = "projection: { idempotent: true }"}},
       {"relay", {.settings = "reads: capture", .default_source = "service"}},
       {"command-handler", {.settings = "store: @-journal", .companions = {"@-journal: { kind: event-store }"}}},
       {"broker", {.settings = "partitions: 2, initial_delay: 100ms"}},

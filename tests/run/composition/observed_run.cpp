@@ -50,7 +50,7 @@ class Watcher final : public Sink {
         if (!is_in(record.node, from_)) break;
         seen_.given_up += is("gave_up") ? 1 : 0;
         seen_.unhealthy += is("health_check_failed") ? 1 : 0;
-        seen_.processed += is("projected") || is("relayed") || is("effect_applied") ? 1 : 0;
+        seen_.processed += is("message_done") || is("effect_applied") ? 1 : 0;
         break;
       case RecordKind::ok: ++seen_.succeeded; break;
       case RecordKind::failed:

@@ -338,7 +338,7 @@ network: { bandwidth: 1Mbit/s }"""
   db: { kind: database }
   relay: { kind: relay, like: debezium, offset.flush.interval.ms: 10000, subscribes_to: db, publishes_to: kafka }
   kafka: { kind: broker, partitions: 6 }
-  view: { kind: read-model, subscribes_to: kafka, projection: { repeated: ignored } }"""
+  view: { kind: read-model, subscribes_to: kafka, projection: { idempotent: true } }"""
         scene = self.scene(system, "{ at: 8s, kill: relay, for: 1s }", 15040)
         self.assertIn("published again", scene["relay-1"])
         self.assertNotRegex(self.picture(15040), r"\b([2-9]|\d\d+) unread")

@@ -197,7 +197,7 @@ class Builder:
 
     def view(self, source: str) -> str:
         return self.add("view", "read-model", fed_by=source, roles=("readable", "holders"), count=self.pick(1, 2),
-                        workers=16, projection={"repeated": self.pick("taken", "ignored", "ignored")},
+                        workers=16, projection={"idempotent": self.pick(False, True, True)},
                         subscribes_to=source)
 
     def event_handler(self, source: str) -> str:

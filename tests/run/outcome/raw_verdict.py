@@ -216,12 +216,13 @@ class RawRun:
         if kind == "replica-shard":
             first = {(one.a, one.c): one for one in reversed(self.find(group, "stored"))}
             return [(one.a, one) for one in sorted(first.values())]
-        by_key = {"read-model": ("projected", "b"), "relay": ("relayed", "b"), "event-handler": ("event_handled", "c")}
+        by_key = {"read-model": ("projected", "b"), **dict.fromkeys(("relay", "event-handler"), ("message_done", "c"))}
         if kind in by_key:
             return [(getattr(one, by_key[kind][1]), one) for one in self.find(group, by_key[kind][0])]
         by_number = {"database": ["write_committed"], "quorum-store": ["consistency_reached"],
                      **dict.fromkeys(BROKER_KINDS, ["message_stored"])}
-        events = self.find(group, *by_number.get(kind, ["effect_applied", "message_done", "event_stored"]))
+        consumed = self.find(group, "message_done")
+        events = consumed or self.find(group, *by_number.get(kind, ["effect_applied", "event_stored"]))
         numbered = [(one.b if one.what == "event_stored" else one.a, one) for one in events]
         return [(self.write_of(number), one) for number, one in numbered if self.is_write(number)]
 
@@ -302,8 +303,8 @@ class RawRun:
     def repeated_effects(self) -> Iterator[Harm]:
         for group in self.system.performers:
             # A handler also handles an event that it recognises, but without acting on it.
-            writes = ([one.c for one in self.find(group, "acted_on")] if self.kind(group) == "event-handler"
-                      else [write for write, _ in self.arrivals(group)])
+            writes = ([self.write_of(one.a) for one in self.find(group, "effect_applied", "event_calls_begun")]
+                      if self.kind(group) == "event-handler" else [write for write, _ in self.arrivals(group)])
             yield from harm("repeated effects", [group], repeats(Counter(writes)))
         for view in self.system.of_kind("read-model"):
             yield from harm("repeated effects", [view], sum(one.a > 1 for one in self.find(view, "projected")))
@@ -319,7 +320,9 @@ class RawRun:
             in_progress = {self.write_of(one.a) for one in begun}
             missing = self.acknowledged(consumer) - done
             yield from harm("lost writes", [consumer], len(missing), False)
-            if self.find(None, "event_parked", "dead_letter_kept"):
+            if self.find(None, "dead_letter_kept") or any(
+                    self.find(group, "dead_lettered") for group in self.system.groups
+                    if self.kind(group) in ("event-handler", "event-store")):
                 continue
             lanes = defaultdict(list)
             for write, one in self.arrivals(source):

@@ -8,6 +8,7 @@
 #include "parts/calls/expiry.h"
 #include "parts/clients/client_events.h"
 #include "parts/data/journal.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/event_reader.h"
 #include "parts/events/lag_survey.h"
 #include "parts/kit/node_kind.h"
@@ -53,7 +54,7 @@ const std::vector<DomainEvent> HandoutTopic::events{kMessageStored,
                                                     kAcknowledged,
                                                     kAcknowledgementKept,
                                                     kMessageRequeued,
-                                                    kDeadLettered,
+                                                    consuming::kDeadLettered,
                                                     kExpired,
                                                     kSought,
                                                     kPushPaused,
@@ -499,7 +500,7 @@ void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery
   };
   if (fate == Delivery::Fate::done) return record(kAcknowledged, handout.attempt);
   if (handout.attempt > 0) record(kMessageRequeued, static_cast<std::int64_t>(reason));
-  if (fate == Delivery::Fate::parked) record(kDeadLettered, handout.attempt);
+  if (fate == Delivery::Fate::parked) record(consuming::kDeadLettered, handout.attempt);
 }
 
 void HandoutTopic::hand_out(Context& ctx, Subscription& subscription) {

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "parts/events/consumer_events.h"
 #include "parts/protocol/service_events.h"
 #include "parts/protocol/timer_key.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
-#include "patterns/publish_subscribe/kafka/consumer_names.h"
 
 namespace orrery {
 
@@ -77,7 +77,7 @@ SubscriptionClient::Settings LeaseInbox::settings(Context& ctx) const {
 
 void LeaseInbox::start(Context& ctx, const Positions&) {
   const SubscriptionClient::Settings subscription = settings(ctx);
-  ctx.record(kSubscribed, subscription.topic);
+  ctx.record(consuming::kSubscribed, subscription.topic);
   client_.start(ctx, subscription);
 }
 
@@ -131,18 +131,12 @@ std::optional<Inbox::Taken> LeaseInbox::take(Context& ctx) {
   const Slot slot = *next;
   waiting_.erase(next);
   ++taken_;
-  note(ctx, kMessageBegun, slot, place_of(0, client_[slot].offset));
-  return Taken{slot, client_[slot].event};
+  return Taken{.receipt = slot, .event = client_[slot].event, .number = place_of(0, client_[slot].offset)};
 }
 
 std::optional<std::int64_t> LeaseInbox::deliveries(Receipt receipt, bool is_poison) const {
   if (keeps_order_ && !is_poison) return {};
   return client_[static_cast<Slot>(receipt)].attempt;
-}
-
-void LeaseInbox::on_failed(Context& ctx, Receipt receipt, const Failure&) {
-  const auto slot = static_cast<Slot>(receipt);
-  note(ctx, kWorkFailed, slot, client_[slot].attempt);
 }
 
 // The topic itself dead-letters or discards a message that is rejected, or has had its last delivery.
@@ -153,7 +147,7 @@ void LeaseInbox::finish(Context& ctx, Receipt receipt, const StoredEvent& event,
   if (verdict == Verdict::abandon) return;
   if (verdict == Verdict::dead_letter || verdict == Verdict::skip) return client_.release(ctx, slot, Response::reject);
   if (verdict == Verdict::block) {
-    if (!std::exchange(is_blocked_, true)) note(ctx, kConsumerBlocked, slot, client_[slot].attempt);
+    is_blocked_ = true;
     client_.pause(ctx);
   }
   if (verdict == Verdict::block || verdict == Verdict::redeliver) {
@@ -163,9 +157,8 @@ void LeaseInbox::finish(Context& ctx, Receipt receipt, const StoredEvent& event,
   }
   journal(ctx).handled(ctx.self(), event, Handling::processed);
   if (verdict == Verdict::applied)
-    note(ctx, service::kEffectApplied, slot, idempotency_key(event.effect, index(client_.subscription())));
-  else
-    note(ctx, kMessageDone, slot, place_of(0, client_[slot].offset));
+    consuming::record(ctx, service::kEffectApplied, event, idempotency_key(event.effect, index(client_.subscription())),
+                      index(event.origin.client));
   respond(ctx, acknowledges_after_, slot, Response::ack);
 }
 
@@ -196,11 +189,6 @@ void LeaseInbox::send_pending(Context& ctx) {
 void LeaseInbox::close(Context& ctx) {
   send_pending(ctx);
   if (!std::exchange(is_closed_, true)) client_.close(ctx);
-}
-
-void LeaseInbox::note(Context& ctx, Name event, Slot slot, std::int64_t b) const {
-  const Origin& origin = client_[slot].event.origin;
-  ctx.record(event, origin.client, origin.operation, b, index(origin.client));
 }
 
 }  // namespace orrery

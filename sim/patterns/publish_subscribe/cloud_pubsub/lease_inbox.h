@@ -37,12 +37,11 @@ class LeaseInbox final : public Inbox {
   void on_stop(Context& ctx) override { client_.pause(ctx); }
   std::optional<Taken> take(Context& ctx) override;
   std::optional<std::int64_t> deliveries(Receipt receipt, bool is_poison) const override;
-  void on_failed(Context& ctx, Receipt receipt, const Failure& failure) override;
   void on_retry(Context&, Receipt receipt) override { client_.count_attempt(static_cast<Slot>(receipt)); }
   void finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) override;
   void settle(Context& ctx) override;
   NodeId subscription(const Context&) const override { return client_.subscription(); }
-  bool source_keeps_dead_letters() const override { return true; }
+  bool source_gives_up() const override { return true; }
   bool is_closing(const Context& ctx) const override { return ctx.is_stopping() || is_blocked_; }
   bool has_drained() const override { return is_closed_; }
   void audit(Context& ctx, Audit& audit) const override { client_.audit(ctx.self(), audit); }
@@ -61,7 +60,6 @@ class LeaseInbox final : public Inbox {
   void respond(Context& ctx, Duration delay, Slot slot, Response response);
   void send_pending(Context& ctx);
   void close(Context& ctx);
-  void note(Context& ctx, Name event, Slot slot, std::int64_t b) const;
 
   const ParameterValues values_;
   const Duration acknowledges_after_;

@@ -2,6 +2,7 @@
 #include "parts/calls/call_events.h"
 #include "parts/consumer/consumer.h"
 #include "parts/election/elected_node.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/topic_links.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
@@ -9,7 +10,6 @@
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/followed_products.h"
-#include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/kinds.h"
 
 namespace orrery {
@@ -176,8 +176,8 @@ NodeKind subscriber_kind() {
        .parameters = &subscriber_parameters,
        .uses = {.service_time = true},
        .fields = {kHeld, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed},
-       .events = calls::events_with({kSubscribed, kMessageBegun, kMessageDone, kWorkFailed, kConsumerBlocked,
-                                     service::kEffectApplied, calls::kPartAnswered}),
+       .events = consuming::events_with(
+           calls::events_with({consuming::kSubscribed, service::kEffectApplied, calls::kPartAnswered})),
        .messages = message_types<Subscribe, Acknowledge, Seek, ServiceCall>(),
        .make = [](const ParameterValues& values) { return std::make_unique<Consumer>(values, make_inbox<LeaseInbox>); },
        .make_checkers = subscriber_checkers,

@@ -3,12 +3,12 @@
 #include "parts/clients/client_events.h"
 #include "parts/consumer/consumer.h"
 #include "parts/election/elected_node.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/topic_links.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/followed_products.h"
-#include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/kafka/group_inbox.h"
 #include "patterns/publish_subscribe/kinds.h"
 
@@ -145,10 +145,10 @@ NodeKind consumer_kind() {
        .uses = {.service_time = true},
        .fields = {kMembership, kLag, kGeneration, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                   calls::kProbesFailed},
-       .events = calls::events_with({kPartitionTaken, kPartitionGivenUp, kMessageBegun, kMessageDone, kResultPublished,
-                                     kPollIntervalExceeded, kOffsetOutOfRange, kWorkFailed, kDeadLettered,
-                                     kConsumerBlocked, service::kEffectApplied, calls::kPartAnswered, client::kRetried,
-                                     client::kGaveUp, kMessageConfirmed, kOffsetReset, kTransactionAbandoned}),
+       .events = consuming::events_with(
+           calls::events_with({kPartitionTaken, kPartitionGivenUp, kResultPublished, kPollIntervalExceeded,
+                               kOffsetOutOfRange, service::kEffectApplied, calls::kPartAnswered, client::kRetried,
+                               client::kGaveUp, kMessageConfirmed, kOffsetReset, kTransactionAbandoned})),
        .messages = message_types<AskMetadata, FetchMessages, JoinGroup, LeaveGroup, GroupHeartbeat, CommitOffsets,
                                  Produce, TransactionRequest, ServiceCall>(),
        .make = [](const ParameterValues& values) { return std::make_unique<Consumer>(values, make_inbox<GroupInbox>); },

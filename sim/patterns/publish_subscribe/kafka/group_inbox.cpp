@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "parts/events/consumer_events.h"
 #include "parts/protocol/service_events.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
 #include "parts/pubsub/publishing.h"
-#include "patterns/publish_subscribe/kafka/consumer_names.h"
 
 namespace orrery {
 
@@ -168,26 +168,16 @@ void GroupInbox::begin_next(Context& ctx) {
   activity_ = Activity::offered;
   const std::size_t next = next_in_batch(batch_.size());
   if (next != 0) std::swap(batch_[0], batch_[next]);
-  note(ctx, kMessageBegun, batch_.front());
 }
 
 std::optional<Inbox::Taken> GroupInbox::take(Context&) {
   if (activity_ != Activity::offered) return {};
   activity_ = Activity::taken;
-  attempts_ = 0;
   Work& work = batch_.front();
   work.receipt = ++last_receipt_;
-  return Taken{work.receipt, work.message.event, parked_keys_.contains(work.message.event.key)};
+  return Taken{work.receipt, work.message.event, parked_keys_.contains(work.message.event.key),
+               place_of(work.partition, work.message.offset)};
 }
-
-// The message blocks those behind it until the policy gives it up.
-void GroupInbox::on_failed(Context& ctx, Receipt, const Failure& failure) {
-  const Origin& origin = batch_.front().message.event.origin;
-  attempts_ = failure.attempts;
-  ctx.record(kWorkFailed, origin.client, origin.operation, attempts_, index(origin.client));
-}
-
-void GroupInbox::on_retry(Context& ctx, Receipt) { note(ctx, kMessageBegun, batch_.front()); }
 
 void GroupInbox::on_pending(Context& ctx, Receipt) {
   published_.push_back(pop_batch());
@@ -204,14 +194,12 @@ GroupInbox::Work GroupInbox::pop_batch() {
 void GroupInbox::finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) {
   if (activity_ != Activity::taken || receipt != last_receipt_) return on_result(ctx, receipt);
   if (verdict == Verdict::block) {
-    ctx.record(kConsumerBlocked, event.origin.client, event.origin.operation, attempts_);
     activity_ = Activity::blocked;
     if (shutdown_ == Shutdown::none) return;
   }
   if (verdict == Verdict::block || verdict == Verdict::abandon) return abandon_batch(ctx);
   Work work = pop_batch();
   if (verdict == Verdict::dead_letter || verdict == Verdict::skip) {
-    ctx.record(kDeadLettered, event.origin.client, event.origin.operation, attempts_, work.message.offset);
     journal(ctx).handled(ctx.self(), event, values_.has("dead_letters_to") ? Handling::set_aside : Handling::discarded);
     if (values_.boolean("sequenced_dead_letters") && parked_keys_.insert(event.key).second)
       keys_to_commit_.push_back(event.key);
@@ -220,16 +208,17 @@ void GroupInbox::finish(Context& ctx, Receipt receipt, const StoredEvent& event,
     publish_in_transaction(ctx, work);
   } else {
     journal(ctx).forwarded(ctx.self(), event, effect_of(event));
-    note(ctx, verdict == Verdict::applied ? service::kEffectApplied : kMessageDone, work);
+    journal(ctx).handled(ctx.self(), event, Handling::processed);
+    if (verdict == Verdict::applied)
+      consuming::record(ctx, service::kEffectApplied, event, effect_of(event), index(event.origin.client));
   }
   begin_next(ctx);
 }
 
 void GroupInbox::on_result(Context& ctx, Receipt receipt) {
   const auto found = std::ranges::find(published_, receipt, &Work::receipt);
-  const Work work = std::move(*found);
+  journal(ctx).handled(ctx.self(), found->message.event, Handling::processed);
   published_.erase(found);
-  note(ctx, kMessageDone, work);
   if (published_.empty() && batch_.empty() && !is_busy() && !commits_first() && !committing_) begin_next(ctx);
 }
 
@@ -239,14 +228,8 @@ IdempotencyKey GroupInbox::effect_of(const StoredEvent& event) const {
 }
 
 void GroupInbox::note(Context& ctx, Name event, const Work& work) {
-  const Origin& origin = work.message.event.origin;
-  if (event != kMessageBegun.name)
-    journal(ctx).handled(ctx.self(), work.message.event,
-                         event == kResultPublished.name ? Handling::provisional : Handling::processed);
-  const bool is_effect = event == service::kEffectApplied.name;
-  ctx.record(event, origin.client, origin.operation,
-             is_effect ? effect_of(work.message.event) : place_of(work.partition, work.message.offset),
-             index(origin.client));
+  consuming::record(ctx, event, work.message.event, place_of(work.partition, work.message.offset),
+                    work.message.event.key);
 }
 
 void GroupInbox::settle(Context& ctx) {

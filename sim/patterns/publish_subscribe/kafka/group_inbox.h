@@ -37,12 +37,10 @@ class GroupInbox : public Inbox, private pubsub::ProducerOwner {
   void on_reset(Context& ctx, NodeId peer) override;
   void on_stop(Context& ctx) override;
   std::optional<Taken> take(Context& ctx) override;
-  void on_failed(Context& ctx, Receipt receipt, const Failure& failure) override;
-  void on_retry(Context& ctx, Receipt receipt) override;
   void on_pending(Context& ctx, Receipt receipt) override;
   void finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) override;
   void settle(Context& ctx) override;
-  bool publishes_results() const override { return commits_with_results(); }
+  bool is_transactional() const override { return commits_with_results(); }
   bool is_closing(const Context&) const override { return shutdown_ != Shutdown::none && !commits_first(); }
   bool has_drained() const override { return shutdown_ == Shutdown::left && published_.empty(); }
   void audit(Context& ctx, Audit& audit) const override;
@@ -55,6 +53,8 @@ class GroupInbox : public Inbox, private pubsub::ProducerOwner {
   virtual bool commits_with_results() const { return commits_with_results_; }
 
  private:
+  static constexpr Name kGroupHeartbeat{"group-heartbeat"};
+
   struct Owned {
     Offset position = 0;  // of the next message to be worked on; kLatest: whatever comes next
     Offset fetched = 0;   // of the next message to be fetched
@@ -139,7 +139,6 @@ class GroupInbox : public Inbox, private pubsub::ProducerOwner {
   Activity activity_ = Activity::idle;
   std::deque<Work> published_;  // whose results are published and do not count yet
   bool has_failed_ = false;     // their transaction: they are to be worked on anew
-  std::int64_t attempts_ = 0;   // that have failed, at the first of the batch
   Receipt last_receipt_ = 0;
   Instant polled_;
   std::optional<std::int64_t> committing_;  // the number of the commit that is under way

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "parts/pubsub/broker_events.h"
-#include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/kafka/group_inbox.h"
 
 namespace orrery {

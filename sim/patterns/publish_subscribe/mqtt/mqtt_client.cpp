@@ -8,6 +8,7 @@
 #include "parts/calls/spans.h"
 #include "parts/clients/client_events.h"
 #include "parts/data/journal.h"
+#include "parts/events/consumer_events.h"
 #include "parts/protocol/service_events.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/mqtt/mqtt_events.h"
@@ -78,7 +79,7 @@ const Parameters MqttClient::parameters{
      "message that reports the client offline (MQTT's Will Delay Interval)"},
 };
 const std::vector<Field> MqttClient::fields{kConnection, kAnnounced};
-const std::vector<DomainEvent> MqttClient::events{kMessageBegun, service::kEffectApplied, client::kRetried};
+const std::vector<DomainEvent> MqttClient::events{consuming::kMessageBegun, consuming::kMessageDone, service::kEffectApplied, client::kRetried};
 
 std::unique_ptr<Node> MqttClient::make(const ParameterValues& values) { return std::make_unique<MqttClient>(values); }
 
@@ -184,9 +185,10 @@ void MqttClient::on_delivery(Context& ctx, const MqttPublish& publish) {
     journal(ctx).handled(ctx.self(), message, Handling::processed);
     StoredEvent processed = message;
     spans::end_processing(ctx, processed, Span::End::ok);
-    ctx.record(kMessageBegun, message.origin.client, message.origin.operation, 0, index(message.origin.client));
-    ctx.record(service::kEffectApplied, message.origin.client, message.origin.operation,
-               idempotency_key(message.effect, client_), index(message.origin.client));
+    consuming::record(ctx, consuming::kMessageBegun, message, 0, 0);
+    consuming::record(ctx, service::kEffectApplied, message, idempotency_key(message.effect, client_),
+                      index(message.origin.client));
+    consuming::record(ctx, consuming::kMessageDone, message, 0, message.key);
   }
   connection_.acknowledge(ctx, publish.qos, publish.id);
 }

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "view/patterns/call_cards.h"
 #include "view/patterns/cqrs/projection_model.h"
@@ -45,8 +46,10 @@ struct ProjectionCards {
   }
 
   const Record* poison_of(const Follower& one) const {
-    const Record* failure = stopped_by(cqrs::kNotShown, one);
-    return failure != nullptr && group.values.word("projection.on_failure") != "skip" ? failure : nullptr;
+    const Record* failure = stopped_by(consuming::kWorkFailed, one);
+    if (failure == nullptr) return nullptr;
+    const std::string& action = group.values.word("projection.on_failure");
+    return action == "block" || action == "crash" ? failure : nullptr;
   }
 
   std::string version_text(std::int64_t change) const {
@@ -131,7 +134,7 @@ struct ProjectionCards {
     Parts parts;
     if (!out.is_up(nodes)) parts.push_back(count_part(model.behind(one, now), "change", "behind", Ink::slow));
     if (const Record* poison = poison_of(one))
-      parts.push_back({.label = {fmt::format("stuck on key {}, a poison event", poison->a), Ink::refusing}});
+      parts.push_back({.label = {fmt::format("stuck on key {}, a poison event", poison->c), Ink::refusing}});
     if (const auto rebuilt = model.rebuilt(nodes[0], now); rebuilt && out.is_up(nodes))
       parts.push_back(
           {Part::Type::gauge,
@@ -260,7 +263,7 @@ struct ProjectionCards {
                               : "after restarting from an older checkpoint"));
     if (const Record* poison = poison_of(one))
       out.say(Rank::failing, group,
-              fmt::format("{} is stuck on a poison event for key {}, and all later changes wait", name, poison->a));
+              fmt::format("{} is stuck on a poison event for key {}, and all later changes wait", name, poison->c));
   }
 
   void say_one_key(const std::string& name, std::int64_t behind) const {

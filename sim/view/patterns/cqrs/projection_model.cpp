@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "parts/calls/call_events.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/kit/client_records.h"
 #include "parts/kit/node_kind.h"
@@ -14,8 +15,8 @@ namespace orrery::picture::diagrams {
 
 namespace {
 
-constexpr Name kProjectionIncidents[] = {cqrs::kNotShown,     cqrs::kTooOld,     cqrs::kRebuildEnded,
-                                         cqrs::kPositionGone, kLogPositionReset, cqrs::kReadConfirmed};
+constexpr Name kProjectionIncidents[] = {consuming::kWorkFailed, cqrs::kTooOld,     cqrs::kRebuildEnded,
+                                         cqrs::kPositionGone,    kLogPositionReset, cqrs::kReadConfirmed};
 
 }  // namespace
 
@@ -34,8 +35,9 @@ ProjectionModel::ProjectionModel(const SystemGraph& system, const RunInfo& info,
 std::vector<Name> ProjectionModel::events() {
   std::vector<Name> names = CommitHistory::write_and_recovery_events();
   names.insert(names.end(), std::begin(kProjectionIncidents), std::end(kProjectionIncidents));
-  names.insert(names.end(), {cqrs::kProjected, cqrs::kProjectedAnew, cqrs::kRecovered, cqrs::kRebuildBegan,
-                             cqrs::kRelayed, calls::kAttempted, service::kEffectApplied, pubsub::kMessageStored});
+  names.insert(names.end(),
+               {cqrs::kProjected, cqrs::kProjectedAnew, cqrs::kRecovered, cqrs::kRebuildBegan, consuming::kMessageDone,
+                calls::kAttempted, service::kEffectApplied, pubsub::kMessageStored});
   return names;
 }
 
@@ -121,7 +123,8 @@ bool ProjectionModel::follow_member(const Record& record) {
   Follower& follower = followers_[follower_index(record.node)];
   const bool is_incident = std::ranges::any_of(kProjectionIncidents, is);
   if (is_incident) recorded_.add(record, record.node);
-  if (is(cqrs::kProjected) || is(cqrs::kRelayed) || (is(cqrs::kRecovered) && record.c > 0)) {
+  if (is_view(*group_.kind) ? is(cqrs::kProjected) || (is(cqrs::kRecovered) && record.c > 0)
+                            : is(consuming::kMessageDone)) {
     apply(follower, record, record.id);
   } else if (is(cqrs::kRebuildBegan) || is(cqrs::kProjectedAnew)) {
     std::vector<Record>& view = second_views_[record.node];
@@ -139,18 +142,20 @@ bool ProjectionModel::follow_member(const Record& record) {
 }
 
 void ProjectionModel::apply(Follower& follower, const Record& record, RecordId event) {
-  const bool is_repeated_message = record.c == 0 && record.a > 1 && is_view(*group_.kind);
-  const std::int64_t before = follower.versions[record.b].latest();
-  const std::int64_t version = record.c > 0 ? record.c : before + (is_repeated_message ? 0 : 1);
-  follower.versions[record.b].set(event, version);
-  if (follower.nodes.size() > 1) follower.holders[record.b] = record.node;
+  const bool is_relayed = record.name == consuming::kMessageDone.id();
+  const std::int64_t key = is_relayed ? record.c : record.b, named = is_relayed ? record.b : record.c;
+  const bool is_repeated_message = named == 0 && record.a > 1 && is_view(*group_.kind);
+  const std::int64_t before = follower.versions[key].latest();
+  const std::int64_t version = named > 0 ? named : before + (is_repeated_message ? 0 : 1);
+  follower.versions[key].set(event, version);
+  if (follower.nodes.size() > 1) follower.holders[key] = record.node;
 
   // Several stores can have this version of the key.
   const auto rank = [&](const auto& entry) {
     const Fate fate = follower.fates[entry.second].latest();
     return std::tuple(fate == Fate::erased, fate == Fate::applied, changes_[entry.second].store != record.peer);
   };
-  const auto [first, last] = numbers_.equal_range({record.b, version});
+  const auto [first, last] = numbers_.equal_range({key, version});
   const auto found = std::min_element(first, last, [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
   const Fate fate = found == last ? Fate::erased : follower.fates[found->second].latest();
   if (fate == Fate::pending || fate == Fate::missed) {
@@ -158,7 +163,7 @@ void ProjectionModel::apply(Follower& follower, const Record& record, RecordId e
     if (is_view(*group_.kind)) pass_over(follower, found->second, before, event);
   }
   // A change that is recovered or rebuilt was applied earlier.
-  if (record.name != cqrs::kProjected.id() && record.name != cqrs::kRelayed.id()) return;
+  if (record.name != cqrs::kProjected.id() && !is_relayed) return;
   Progress& progress = follower.progress.change(event);
   ++progress.applied;
   by_node_[record.node].applied.add(event);

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "parts/calls/call_events.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "view/patterns/diagrams/recorded_diagram.h"
 #include "view/patterns/event_sourcing/log_model.h"
@@ -171,7 +172,7 @@ void EventSourcingDiagram::draw_state(Canvas& canvas, std::span<const Commit> la
     const LogModel::Subscription& reader = model_.subscriptions()[n];
     const Box box{area.x, area.bottom() + 4 + 46 * static_cast<double>(n), area.width, 42};
     std::string progress = fmt::format("{} behind", model_.behind(reader, now));
-    if (const std::int64_t parked = model_.recorded().count(event_sourcing::kEventParked, reader.group->nodes, now);
+    if (const std::int64_t parked = model_.recorded().count(consuming::kDeadLettered, reader.group->nodes, now);
         parked > 0)
       progress += fmt::format(", {} parked", parked);
     canvas.card(box, {.title = reader.group->name,

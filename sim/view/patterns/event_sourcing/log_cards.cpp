@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "patterns/event_sourcing/store_orders.h"
@@ -184,12 +185,13 @@ struct LogCards {
 
   // A recent redelivery of an event that has failed repeatedly and is not parked.
   const Record* failing_event(Nodes nodes, const Subscription& one) const {
-    const Record *retry = latest(es::kEventRetried, nodes), *parked = latest(es::kEventParked, one.group->nodes);
+    const Record *retry = latest(es::kEventRetried, nodes),
+                 *parked = latest(consuming::kDeadLettered, one.group->nodes);
     if (!out.is_recent(retry) || retry->b <= 2 || (parked != nullptr && parked->id > retry->id)) return nullptr;
     for (const NodeId node : one.group->nodes) {
-      const auto handled = model.recorded().until(es::kEventHandled, node, now);
+      const auto handled = model.recorded().until(consuming::kMessageDone, node, now);
       const auto since = std::ranges::upper_bound(handled, retry->id, {}, &Record::id);
-      if (std::ranges::count(since, handled.end(), retry->a, &Record::a) > 0) return nullptr;
+      if (std::ranges::count(since, handled.end(), retry->a, &Record::b) > 0) return nullptr;
     }
     return retry;
   }
@@ -213,14 +215,14 @@ struct LogCards {
     Parts parts;
     if (const Record* retry = failing_event(nodes, one))
       parts.push_back({.label = {fmt::format("event {} fails, attempt {}", retry->a, retry->b), Ink::refusing}});
-    parts.push_back(log_part({counted(count(es::kEventHandled, nodes), "event") + " handled"},
+    parts.push_back(log_part({counted(count(consuming::kMessageDone, nodes), "event") + " handled"},
                              std::min<std::int64_t>(std::ssize(log), position + kCellsMax / 2), [&](std::int64_t n) {
                                return Item{.style = n < position ? Item::Style::solid : Item::Style::hollow};
                              }));
     parts.push_back(
-        count_part(one.repeated.count(es::kEventHandled, nodes, now), "event", "redelivered", Ink::refusing));
-    parts.push_back(count_part(one.late.count(es::kEventHandled, nodes, now), "", "out of order", Ink::refusing));
-    parts.push_back(count_part(count(es::kEventParked, nodes), "", "parked", Ink::undecided));
+        count_part(one.repeated.count(consuming::kMessageDone, nodes, now), "event", "redelivered", Ink::refusing));
+    parts.push_back(count_part(one.late.count(consuming::kMessageDone, nodes, now), "", "out of order", Ink::refusing));
+    parts.push_back(count_part(count(consuming::kDeadLettered, nodes), "", "parked", Ink::undecided));
     parts.push_back(count_part(count(es::kCompensated, nodes), "compensation", "sent", Ink::good));
     return parts;
   }
@@ -306,7 +308,7 @@ struct LogCards {
     if (starts.empty())
       return out.say(Rank::steady, group, fmt::format("{} has not subscribed to {} yet", group.name, store.name));
     const bool is_about_order = claimed_figure(out.run.scenario).subject == "events_out_of_order";
-    if (const std::int64_t late = one.late.count(es::kEventHandled, group.nodes, now); late > 0)
+    if (const std::int64_t late = one.late.count(consuming::kMessageDone, group.nodes, now); late > 0)
       out.say(is_about_order ? Rank::loss : Rank::failing, group,
               fmt::format("{} has handled {} out of order{}", group.name, counted(late, "event"),
                           run_file::used_count(out.run.file, group.nodes) > 1
@@ -337,7 +339,7 @@ struct LogCards {
                        call->to->name),
            group.name});
     if (const Record* retry = failing_event(group.nodes, one);
-        retry != nullptr && count(es::kEventParked, group.nodes) == 0)
+        retry != nullptr && count(consuming::kDeadLettered, group.nodes) == 0)
       out.say(
           Rank::failing, group,
           fmt::format("{} keeps failing on event {}, and {} keeps redelivering it", group.name, retry->a, store.name));
@@ -348,7 +350,7 @@ struct LogCards {
     const GroupSpec& group = *one.group;
     const Record* began = latest(es::kSubscriptionBegan, group.nodes);
     const bool has_resumed = began != nullptr && began->id != one.position.until(now).front().since;
-    if (const std::int64_t again = one.repeated.count(es::kEventHandled, group.nodes, now); again > 0)
+    if (const std::int64_t again = one.repeated.count(consuming::kMessageDone, group.nodes, now); again > 0)
       out.say(has_resumed ? Rank::failing : Rank::transition, group,
               fmt::format("{} has received {} again{}", group.name, counted(again, "event"),
                           !has_resumed || call_cards::first_crash(out.run, store, now) > began->id ? ""
@@ -363,7 +365,7 @@ struct LogCards {
     if (behind > kNotableLag && !out.is_disk_stalled(store))
       out.say(Rank::transition, group,
               fmt::format("{} is {} behind {}", group.name, counted(behind, "event"), store.name));
-    if (const std::int64_t parked = count(es::kEventParked, group.nodes); parked > 0)
+    if (const std::int64_t parked = count(consuming::kDeadLettered, group.nodes); parked > 0)
       out.say(Rank::steady, group,
               fmt::format("{} has parked {}, so that {} can go on", store.name, counted(parked, "failing event"),
                           group.name));
@@ -372,7 +374,7 @@ struct LogCards {
     if (behind <= kNotableLag && out.is_up(group.nodes) && out.is_up(store.nodes))
       out.say(Rank::routine, group,
               fmt::format("{} has handled {} of {}", group.name,
-                          counted(count(es::kEventHandled, group.nodes), "event"), store.name));
+                          counted(count(consuming::kMessageDone, group.nodes), "event"), store.name));
   }
 };
 

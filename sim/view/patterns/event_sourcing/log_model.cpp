@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "parts/data/orders.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/kit/node_kind.h"
 #include "parts/protocol/service_events.h"
@@ -16,10 +17,10 @@ namespace {
 
 std::span<const Name> indexed_log_events() {
   using namespace event_sourcing;
-  static constexpr Name kNames[] = {kAggregateLoaded,   kAppendConflicted, kAppendRepeated, kCommandRecognised,
-                                    kSnapshotKept,      kTruncated,        kStreamDeleted,  kRebuildFailed,
-                                    kSubscriptionBegan, kEventHandled,     kEventRetried,   kEventParked,
-                                    kEventsMissed,      kCompensated};
+  static constexpr Name kNames[] = {
+      kAggregateLoaded, kAppendConflicted,        kAppendRepeated, kCommandRecognised, kSnapshotKept,
+      kTruncated,       kStreamDeleted,           kRebuildFailed,  kSubscriptionBegan, consuming::kMessageDone,
+      kEventRetried,    consuming::kDeadLettered, kEventsMissed,   kCompensated};
   return kNames;
 }
 
@@ -81,11 +82,13 @@ void LogModel::follow_subscription(const Record& record, Subscription& subscript
   using namespace event_sourcing;
   if (record.name == kSubscriptionBegan.id()) subscription.position.set(record.id, record.a);
   if (record.name == kEventsMissed.id()) subscription.missed.change(record.id) += record.a;
-  if (record.name != kEventHandled.id() && record.name != kEventParked.id()) return;
-  subscription.position.set(record.id, std::max(subscription.position.latest(), record.a + 1));
-  if (record.name == kEventParked.id()) {
-    parked_.set(record.id, record.a);
-    if (!subscription.parked.insert(record.a).second) subscription.parked_again.add(record.id);
+  const bool is_parked = record.name == consuming::kDeadLettered.id();
+  if (record.name != consuming::kMessageDone.id() && !is_parked) return;
+  const std::int64_t position = is_parked ? record.c : record.b;
+  subscription.position.set(record.id, std::max(subscription.position.latest(), position + 1));
+  if (is_parked) {
+    parked_.set(record.id, position);
+    if (!subscription.parked.insert(position).second) subscription.parked_again.add(record.id);
     return;
   }
   const HandledEvents::Order order = subscription.handled.add(record);

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "base/text/percent.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/events/failure_policy.h"
@@ -54,7 +55,8 @@ struct ConsumerCards {
 
   // A recent failure of a message that has failed before, and that is not set aside.
   const Record* poison(Nodes nodes) const {
-    const Record *failure = latest(pubsub::kWorkFailed, nodes), *letter = latest(pubsub::kDeadLettered, group.nodes);
+    const Record *failure = latest(consuming::kWorkFailed, nodes),
+                 *letter = latest(consuming::kDeadLettered, group.nodes);
     if (!out.is_recent(failure) || failure->b < 3 || (letter != nullptr && letter->id > failure->id)) return nullptr;
     const bool has_gone_on = subscription.counts({&failure->node, 1}, now).processed >
                              subscription.counts({&failure->node, 1}, failure->id).processed;
@@ -125,7 +127,7 @@ struct ConsumerCards {
     const TopicModel::Reader& reader = model.reader_at(nodes[0]);
     if (!subscription.is_counted())
       return {count_part(model.lag(reader, now), "", "behind"),
-              count_part(count(event_sourcing::kEventParked, nodes), "", "parked", Ink::undecided)};
+              count_part(count(consuming::kDeadLettered, nodes), "", "parked", Ink::undecided)};
     Parts parts;
     if (has_offsets) parts = partition_parts(nodes, card);
     if (model.protocol() == TopicModel::Protocol::acknowledgements) parts.push_back(lease_part(nodes));
@@ -140,8 +142,8 @@ struct ConsumerCards {
     const SubscriptionModel::Counts counts = subscription.counts(nodes, now);
     parts.push_back(count_part(counts.repeated, "", "processed again", Ink::refusing));
     if (promises_order()) parts.push_back(count_part(counts.late, "", "out of order", Ink::refusing));
-    parts.push_back(count_part(count(pubsub::kDeadLettered, nodes), "", keeps_letters ? "dead-lettered" : "discarded",
-                               Ink::undecided));
+    parts.push_back(count_part(count(consuming::kDeadLettered, nodes), "",
+                               keeps_letters ? "dead-lettered" : "discarded", Ink::undecided));
     parts.push_back(count_part(counts.processed, "", "processed"));
     if (has_offsets && nodes[0] == group.nodes[0])
       parts.push_back(count_part(before_start(reader), "",
@@ -208,7 +210,7 @@ struct ConsumerCards {
       out.say(Rank::loss, group, fmt::format("{} has lost {}", group.name, lost_text()));
     const auto is_stuck = [&](const NodeId& node) { return poison({&node, 1}) != nullptr; };
     if (const Record* failure = poison(group.nodes);
-        failure != nullptr && count(pubsub::kDeadLettered, group.nodes) == 0)
+        failure != nullptr && count(consuming::kDeadLettered, group.nodes) == 0)
       out.say(Rank::failing, group,
               has_offsets && std::ranges::count_if(group.nodes, is_stuck) == 1
                   ? fmt::format("{} keeps retrying a {}, and all behind it wait", out.name(failure->node), failing)
@@ -310,7 +312,7 @@ struct ConsumerCards {
   // The line belongs to the consumer that declares it, although some brokers forward the dead letters themselves.
   void show_dead_letters() const {
     const GroupSpec* target = group.linked(LinkType::dead_letters);
-    if (target == nullptr || target == &model.broker() || count(pubsub::kDeadLettered, group.nodes) == 0) return;
+    if (target == nullptr || target == &model.broker() || count(consuming::kDeadLettered, group.nodes) == 0) return;
     for (Traffic& one : out.content.traffic)
       if (std::ranges::binary_search(model.broker().nodes, one.from) &&
           std::ranges::binary_search(target->nodes, one.to)) {
@@ -320,7 +322,7 @@ struct ConsumerCards {
   }
 
   void say_history() const {
-    if (const std::int64_t letters = count(pubsub::kDeadLettered, group.nodes); letters > 0)
+    if (const std::int64_t letters = count(consuming::kDeadLettered, group.nodes); letters > 0)
       out.say(Rank::steady, group,
               fmt::format("{} has {} {}{}", group.name, keeps_letters ? "set aside" : "discarded",
                           counted(letters, failing), is_working() ? " and goes on" : ""));

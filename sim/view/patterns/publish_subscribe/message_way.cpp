@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "parts/clients/client_events.h"
+#include "parts/events/consumer_events.h"
 #include "parts/protocol/service_events.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
@@ -20,12 +21,12 @@ namespace {
 
 // Events that are about one message, with its operation in `a`.
 constexpr Name kAboutMessages[] = {
-    kMessageStored,   kMessageBegun, kMessageDone,      kResultPublished, kMessageDelivered,
-    kMessageRequeued, kAcknowledged, kDeadLettered,     kExpired,         kWorkFailed,
+    kMessageStored,   consuming::kMessageBegun, consuming::kMessageDone,      kResultPublished, kMessageDelivered,
+    kMessageRequeued, kAcknowledged, consuming::kDeadLettered,     kExpired,         consuming::kWorkFailed,
     kQueued,          kNotQueued,    kMessageForwarded, client::kRetried, service::kEffectApplied};
 
 bool isDone(const Record& event) {
-  return event.name == kMessageDone.id() || event.name == service::kEffectApplied.id() ||
+  return event.name == consuming::kMessageDone.id() || event.name == service::kEffectApplied.id() ||
          event.name == kResultPublished.id();
 }
 
@@ -107,7 +108,7 @@ class WayTracer {
     if (record.kind == RecordKind::invoked && std::pair(record.node, record.b) == source_) later_[record.a] = 0;
     const auto later = later_.find(record.a);
     if (later == later_.end() || record.kind != RecordKind::event) return;
-    if (record.name == kMessageBegun.id()) later->second = partition_in(record.b);
+    if (record.name == consuming::kMessageBegun.id()) later->second = partition_in(record.b);
     if (!isDone(record)) return;
     const std::string where = copies_.empty() ? "" : fmt::format(", from partition {}", later->second);
     overtaken_.try_emplace(groupOf(record.node),
@@ -135,7 +136,7 @@ class WayTracer {
     if (name == kMessageStored.id()) return onStored(record);
     if (name == client::kRetried.id())
       return step(record, Standing::undecided, fmt::format("retries: attempt {}", record.b));
-    if (name == kDeadLettered.id()) {
+    if (name == consuming::kDeadLettered.id()) {
       done_.insert(groupOf(record.node));
       return step(record, Standing::refusing, "dead-letters the message");
     }
@@ -182,7 +183,7 @@ class WayTracer {
   }
 
   void onWork(const Record& record) {
-    if (record.name == kMessageBegun.id()) {
+    if (record.name == consuming::kMessageBegun.id()) {
       if (Attempt* sent = oldest(record.node, Attempt::Stage::sent)) {
         sent->stage = Attempt::Stage::begun;
         legs_[sent->leg].text += ", started";
@@ -195,7 +196,7 @@ class WayTracer {
     }
     Attempt* atWork = oldest(record.node, Attempt::Stage::begun);
     if (atWork == nullptr) return;
-    if (record.name == kWorkFailed.id()) {
+    if (record.name == consuming::kWorkFailed.id()) {
       finish(*atWork, record, Standing::refusing, "failed");
     } else if (isDone(record)) {
       const bool wasGivenUp = legs_[atWork->leg].standing == Standing::refusing;

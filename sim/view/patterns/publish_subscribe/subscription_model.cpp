@@ -2,19 +2,20 @@
 
 #include <algorithm>
 
+#include "parts/events/consumer_events.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
 #include "parts/pubsub/mqtt/mqtt_events.h"
+#include "parts/pubsub/subscription_metrics.h"
 #include "view/patterns/diagrams/recorded_diagram.h"
 #include "view/patterns/publish_subscribe/message_way.h"
-#include "view/patterns/recording_groups.h"
 
 namespace orrery::picture::diagrams {
 
 SubscriptionModel::SubscriptionModel(const RunInfo& info, const GroupSpec& group, TopicSlot slot)
     : group_(group),
       slot_(slot),
-      is_counted_(view::kindRecords(*group.kind, pubsub::kMessageBegun.id())),
+      is_counted_(processes_messages(*group.kind)),
       account_([&group](NodeId node) { return contains(group, node); }) {
   account_.on_start(info);
 }
@@ -46,11 +47,11 @@ bool SubscriptionModel::follow(const Record& record) {
   if (!contains(group_, record.node) && !contains(group_, record.peer)) return false;
   follow_rebalance(record);
   const auto is = [&](Name name) { return record.name == name.id(); };
-  const bool is_retry = ((is(pubsub::kMessageDelivered) || is(pubsub::kWorkFailed)) && record.b > 1) ||
+  const bool is_retry = ((is(pubsub::kMessageDelivered) || is(consuming::kWorkFailed)) && record.b > 1) ||
                         (is(pubsub::kMessageForwarded) && record.c == 1);
-  if ((is_retry || is(pubsub::kDeadLettered)) && view::messageOf(record))
+  if ((is_retry || is(consuming::kDeadLettered)) && view::messageOf(record))
     problems_.push_back({is_retry ? retried : dead_lettered, record.a, record.time});
-  if (is_counted_ && is(pubsub::kDeadLettered) && group_.linked(LinkType::dead_letters) == nullptr) {
+  if (is_counted_ && is(consuming::kDeadLettered) && group_.linked(LinkType::dead_letters) == nullptr) {
     account_.update_losses();
     lost_.set(record.id, static_cast<std::int64_t>(account_.lost_count()));
   }

@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 
 #include "parts/data/commit_history.h"
+#include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
-#include "parts/events/event_sourcing_events.h"
 #include "parts/protocol/service_events.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
@@ -31,16 +31,15 @@ std::span<const Name> topic_incidents() {
                                     kOffsetReset,
                                     kTransactionAborted,
                                     kMessageRequeued,
-                                    kWorkFailed,
-                                    kDeadLettered,
+                                    consuming::kWorkFailed,
+                                    consuming::kDeadLettered,
                                     kExpired,
                                     kSought,
                                     kAlarmBegan,
                                     kAlarmEnded,
                                     kTakenOver,
                                     kConnectionLost,
-                                    kClientConnected,
-                                    event_sourcing::kEventParked};
+                                    kClientConnected};
   return kNames;
 }
 
@@ -95,11 +94,11 @@ std::vector<Name> TopicModel::events() {
        kCommittedTo});
   add({kOffsetCommitted, kPartitionTaken, kPartitionGivenUp, kOffsetOutOfRange});
   add({kProducerBegan, kTransactionReached, kTransactionMarked, kTransactionCommitted});
-  add({kSubscribed, kSubscriptionCreated, kMessageDelivered, kAcknowledged, kMessageFiltered, kMessageDiscarded,
-       kDeadLetterKept});
-  add({pubsub::kQueued, kNotQueued, kMessageForwarded, kMessageBegun, kMessageDone, kResultPublished,
-       service::kEffectApplied});
-  add({cqrs::kProjected, cqrs::kSuperseded, cqrs::kRelayBegan, cqrs::kRelayed, event_sourcing::kEventFinished});
+  add({consuming::kSubscribed, kSubscriptionCreated, kMessageDelivered, kAcknowledged, kMessageFiltered,
+       kMessageDiscarded, kDeadLetterKept});
+  add({pubsub::kQueued, kNotQueued, kMessageForwarded, consuming::kMessageBegun, consuming::kMessageDone,
+       kResultPublished, service::kEffectApplied});
+  add({cqrs::kProjected, cqrs::kSuperseded, cqrs::kRelayBegan});
   return names;
 }
 
@@ -131,7 +130,7 @@ bool TopicModel::follow(const Record& record) {
   bool is_change = record.kind == RecordKind::event && follow_event(record);
   for (SubscriptionModel& subscription : subscriptions_) is_change = subscription.follow(record) || is_change;
   // Only Records that every reader of the model feeds it may start a search.
-  const bool may_search = record.kind == RecordKind::invoked || record.name == pubsub::kMessageBegun.id() ||
+  const bool may_search = record.kind == RecordKind::invoked || record.name == consuming::kMessageBegun.id() ||
                           record.name == pubsub::kExpired.id();
   if (!may_search || record.time - searched_ <= search_interval_) return is_change;
   find_lost(record.id, record.time);
@@ -221,14 +220,14 @@ bool TopicModel::follow_broker(const Record& record, Reader& reader) {
     }
   } else if (is(pubsub::kSubscriptionCreated)) {
     reader.positions[0].set(record.id, {.next = record.a, .has_started = true});
-  } else if (is(pubsub::kAcknowledged) || is(pubsub::kDeadLettered) || is(pubsub::kExpired) ||
+  } else if (is(pubsub::kAcknowledged) || is(consuming::kDeadLettered) || is(pubsub::kExpired) ||
              is(pubsub::kMessageFiltered)) {
     lease(reader, record.c, kNoNode, record.id);
     settle(reader, place_of(0, record.c),
-           is(pubsub::kAcknowledged)   ? Fate::processed
-           : is(pubsub::kDeadLettered) ? Fate::dead_lettered
-           : is(pubsub::kExpired)      ? Fate::skipped
-                                       : Fate::filtered,
+           is(pubsub::kAcknowledged)      ? Fate::processed
+           : is(consuming::kDeadLettered) ? Fate::dead_lettered
+           : is(pubsub::kExpired)         ? Fate::skipped
+                                          : Fate::filtered,
            record.id);
   } else if (is(pubsub::kSought)) {
     seek(reader, record);
@@ -246,9 +245,10 @@ bool TopicModel::follow_broker(const Record& record, Reader& reader) {
 bool TopicModel::follow_reader(const Record& record, Reader& reader) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
   if (protocol_ == Protocol::acknowledgements) return false;
+  if (!subscriptions_[reader.subscription].is_counted()) return follow_by_key(record, reader);
   if (protocol_ == Protocol::sessions) {
-    const auto message = is(pubsub::kMessageBegun) ? place_by_operation_.find(record.a) : place_by_operation_.end();
-    if (message == place_by_operation_.end()) return follow_by_key(record, reader);
+    const auto message = is(consuming::kMessageBegun) ? place_by_operation_.find(record.a) : place_by_operation_.end();
+    if (message == place_by_operation_.end()) return false;
     settle(reader, message->second, Fate::processed, record.id);
     return true;
   }
@@ -263,7 +263,7 @@ bool TopicModel::follow_reader(const Record& record, Reader& reader) {
     }
     return place.has_value();
   }
-  if (is(pubsub::kMessageBegun)) {
+  if (is(consuming::kMessageBegun)) {
     const std::optional<std::int64_t> place = own_place(partition_in(record.b), offset_in(record.b));
     if (!place) return false;
     move_to(reader, in_progress_[record.node] = *place, record.id);
@@ -275,11 +275,11 @@ bool TopicModel::follow_reader(const Record& record, Reader& reader) {
     }
     return true;
   }
-  const bool ends_work = is(pubsub::kMessageDone) || is(pubsub::kResultPublished) || is(service::kEffectApplied) ||
-                         is(pubsub::kDeadLettered);
-  if (!ends_work) return follow_by_key(record, reader);
+  const bool ends_work = is(consuming::kMessageDone) || is(pubsub::kResultPublished) || is(service::kEffectApplied) ||
+                         is(consuming::kDeadLettered);
+  if (!ends_work) return false;
   std::optional<std::int64_t> ended;
-  if (is(pubsub::kMessageDone) || is(pubsub::kResultPublished))
+  if (is(consuming::kMessageDone) || is(pubsub::kResultPublished))
     ended = own_place(partition_in(record.b), offset_in(record.b));
   if (ended && !unfinished_[{&reader, partition_in(*ended)}].contains(*ended)) ended.reset();
   if (const auto work = in_progress_.find(record.node);
@@ -288,7 +288,7 @@ bool TopicModel::follow_reader(const Record& record, Reader& reader) {
     in_progress_.erase(work);
   }
   if (!ended) return false;
-  settle(reader, *ended, is(pubsub::kDeadLettered) ? Fate::dead_lettered : Fate::processed, record.id);
+  settle(reader, *ended, is(consuming::kDeadLettered) ? Fate::dead_lettered : Fate::processed, record.id);
   unfinished_[{&reader, partition_in(*ended)}].erase(*ended);
   count_unfinished(reader, partition_in(*ended), record.id);
   return true;
@@ -318,10 +318,14 @@ void TopicModel::seek(Reader& reader, const Record& sought) {
 
 // Read models, relays and event handlers record a message's key but not its offset. Messages of one key are in order.
 bool TopicModel::follow_by_key(const Record& record, Reader& reader) {
-  constexpr Name kReads[] = {cqrs::kProjected, cqrs::kSuperseded, cqrs::kRelayed, event_sourcing::kEventFinished};
-  const auto places = places_by_key_.find(record.b);
-  if (std::ranges::count(kReads, record.name, &Name::id) == 0 || places == places_by_key_.end()) return false;
-  auto& [read, version] = progress_by_key_[{&reader, record.b}];
+  const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
+  const bool is_shown = is(cqrs::kProjected) || is(cqrs::kSuperseded);
+  const bool is_finished =
+      is(consuming::kDeadLettered) || (is(consuming::kMessageDone) && !is_view(*reader.group->kind));
+  const std::int64_t key = is_shown ? record.b : record.c;
+  const auto places = places_by_key_.find(key);
+  if ((!is_shown && !is_finished) || places == places_by_key_.end()) return false;
+  auto& [read, version] = progress_by_key_[{&reader, key}];
   // A view that ignores duplicates records nothing for them.
   if (record.name == cqrs::kProjected.id() && record.c > version) {
     version = record.c;

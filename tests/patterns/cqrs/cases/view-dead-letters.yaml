@@ -1,0 +1,27 @@
+orrery: 2
+title: A read model publishes the changes that it cannot apply, and a rebuild does not repeat them
+run_for: 6s
+system:
+  user:
+    kind: client
+    arrivals: constant rate=20/s
+    keys: sequential items=4
+    mix: { put: 100% }
+    calls: { store: { timeout: 1s } }
+  store: { kind: service, data: key-value, feed: { outbox: true } }
+  page:
+    kind: read-model
+    subscribes_to: store
+    projection: { poison_key: 1, on_failure: dead-letter, dead_letters_to: letters }
+  letters: { kind: topic }
+  spare: { kind: topic }
+  operator: { kind: subscriber, subscribes_to: letters }
+faults:
+  - { at: 2010ms, stop: user }
+  - { at: 3s, rebuild: page }
+expect:
+  - { event: dead_lettered, of: page, during: 0s..3s, is: 10 }
+  - { event: projected, of: page, is: 30 }
+  - { event: rebuild_ended, of: page, is: 1 }
+  - { metric: handled, of: operator, is: 10 }
+  - { metric: reprocessed, of: operator, is: 0 }
