@@ -5,7 +5,7 @@ system:
   user:
     kind: client
     arrivals: constant rate=20/s
-    keys: sequential items=4
+    keys: uniform items=4
     mix: { put: 100% }
     calls: { store: { timeout: 1s } }
   store: { kind: service, data: key-value, feed: { outbox: true } }
@@ -20,8 +20,10 @@ faults:
   - { at: 2010ms, stop: user }
   - { at: 3s, rebuild: page }
 expect:
-  - { event: dead_lettered, of: page, during: 0s..3s, is: 10 }
-  - { event: projected, of: page, is: 30 }
+  - { event: dead_lettered, of: page, during: 0s..3s, is: 9 }
+  - { event: projected, of: page, is: 31 }
   - { event: rebuild_ended, of: page, is: 1 }
-  - { metric: handled, of: operator, is: 10 }
+  - { metric: handled, of: operator, is: 9 }
   - { metric: reprocessed, of: operator, is: 0 }
+  - { invariants: all-projected, is: violated }
+accept: [wrong data at page]
