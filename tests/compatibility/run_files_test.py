@@ -15,8 +15,9 @@ RECORDS = {"first-election.v1.orrery": 130, "first-trip.v1.orrery": 819, "first-
            "renamed.packed.e39ca324.orrery": 273}
 # Slow start delays the chunks that this run copies.
 CORRECTED = {"first-rebalance.8cae1942.orrery"}
-# A command handler now records its attempts.
-WITH_HANDLER = ("wrong-balance", "first-replay", "renamed", "older-names")
+# A command handler now records its attempts, and all consumers have the same events.
+CHANGED_EVENTS = ("attempted", "message_begun", "message_done", "acted_on", "event_finished")
+WITH_HANDLER = ("wrong-balance", "first-replay", "first-stale-read", "renamed", "older-names")
 SAMPLE = dict(suite.sample(RECORDS.items(), 4))
 # The last build before format 2 wrote these. Unlike the others, they have renamed events and a renamed fault.
 RENAMED = ("renamed.e39ca324.orrery", "renamed.packed.e39ca324.orrery")
@@ -74,6 +75,13 @@ class RunFiles(ProgramTest):
         self.assertIn("Metrics that differ", differences)
         self.assertNotRegex(differences, OLD_NAMES)
 
+    def test_a_handlers_events_have_the_common_name_and_fields(self):
+        stored = self.sql("older-names.6fd3858f.orrery", "SELECT id, a, c FROM log WHERE name = 'event_handled'")
+        self.assertEqual(len(stored), 19)
+        for file in ("older-names.6fd3858f.orrery", "older-names.packed.6fd3858f.orrery"):
+            done = self.json_lines("log", file, "--all", "--name", "message_done", "--node", "audit-1")
+            self.assertEqual([(event["event"], event["b"], event["c"]) for event in done], stored)
+
     def test_a_run_with_renamed_events_is_repeated_for_its_traces(self):
         self.json("run", RENAMED_SCENARIO, "--trace", "old.orrery")
         self.sql("old.orrery", "DROP TABLE span_blocks")
@@ -82,10 +90,10 @@ class RunFiles(ProgramTest):
             self.sql("old.orrery", f"UPDATE meta SET value = '{fingerprint}' WHERE key = 'fingerprint'")
             self.assertEqual(self.orrery("export", "old.orrery", "--to=otlp").stderr == "", is_repeated)
 
-    def events_but_attempts(self, file):
+    def unchanged_events(self, file):
         return [(event["node"], event["name"], event.get("peer"))
                 for event in self.json_lines("log", file, "--all", "--limit", 9999)
-                if event["kind"] == "event" and event["name"] != "attempted"]
+                if event["kind"] == "event" and event["name"] not in CHANGED_EVENTS]
 
     def test_replay(self):
         aggregate, version = self.orrery("replay", "wrong-balance.v2.orrery").stdout.splitlines()[1].split()[:2]
@@ -104,7 +112,7 @@ class RunFiles(ProgramTest):
                 has_changed = file in CORRECTED or file.startswith(WITH_HANDLER)
                 self.orrery("diff", file, "new.orrery", codes=(int(has_changed),))
                 if has_changed:
-                    self.assertEqual(self.events_but_attempts("new.orrery"), self.events_but_attempts(file))
+                    self.assertEqual(self.unchanged_events("new.orrery"), self.unchanged_events(file))
                 self.assertIn(("version", self.version()), self.sql("new.orrery", "SELECT key, value FROM meta"))
 
     @suite.slow

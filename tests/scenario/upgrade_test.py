@@ -221,6 +221,17 @@ class Upgrade(ProgramTest):
         self.assertIn("max_attempts 5, start latest", (self.folder / "out/summary.csv").read_text())
         self.orrery("validate", self.write("l.yaml", version(LESSON, 1).partition("  - try")[0]))
 
+    def test_a_lesson_reads_the_same_numbers_of_a_merged_event(self):
+        lesson = """lesson: <1|2>
+title: Numbers
+moments:
+  sent: { event: <relayed|message_done>, where: { <b|c>: "{handled.c}" } }
+  handled: { event: <event_handled|message_done> }
+steps:
+  - say: "Version {sent.<c|b>} of key {sent.<b|c>} is event {handled.<a|b>}, at {sent.time}."
+"""
+        self.assert_upgraded(version(lesson, 1), version(lesson, 2))
+
     def test_an_error_behind_an_old_name_has_its_place_in_the_file(self):
         text = version(SCENARIO, 1).replace("again of utilisation} repeats", "again of nobody} repeats")
         error = self.orrery("validate", self.write("s.yaml", text), codes=(2,)).stderr

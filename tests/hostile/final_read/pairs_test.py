@@ -41,6 +41,19 @@ class Pairs(ProgramTest):
                     for source in sorted({"service", "event-store", "broker", OWN_BROKERS.get(kind, "broker")})
                     for verb in ("crash", "stop", "isolate")])
 
+    @suite.slow
+    @suite.sampled
+    def test_every_consumer_records_the_same_events_with_every_source(self) -> None:
+        for kind, source in suite.sample(list(itertools.product(self.kinds_with("subscribes_to"), SOURCES)), 4):
+            with self.subTest((kind, source)):
+                design = PairDesign(1, kind, source, "crash", "source")
+                file = self.write("pair.yaml", final_read.scenario_text(design.scenario))
+                self.orrery("run", file, "--trace", "pair.orrery", "--quiet", codes=(0, 1, 4))
+                query = f"SELECT DISTINCT a FROM log WHERE node LIKE '{design.consumer}-%' AND name = "
+                begun, done = (set(self.sql("pair.orrery", f"{query}'message_{step}'")) for step in ("begun", "done"))
+                self.assertTrue(done)
+                self.assertLessEqual(done, begun)
+
 
 if __name__ == "__main__":
     suite.main()
