@@ -114,6 +114,7 @@ void ChangeCapture::on_restart(Context& ctx) {
 // A deposed leader's late writes are harmless, because each is conditional on a version.
 void ChangeCapture::on_leadership_changed(Context& ctx) {
   calls_.forget_calls();
+  if (changes_) changes_->abandon(ctx);
   changes_.reset();
   probe_.reset();
   batches_.reset();

@@ -1,12 +1,12 @@
 #include "patterns/strangler_fig/change_copier.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "parts/data/journal.h"
 #include "parts/data/key_value.h"
 #include "parts/data/log_capture.h"
 #include "parts/events/event_domain.h"
-#include "parts/protocol/timer_key.h"
 #include "parts/server/server.h"
 #include "patterns/strangler_fig/strangler_events.h"
 #include "patterns/strangler_fig/systems.h"
@@ -48,7 +48,13 @@ ChangeCopier::ChangeCopier(const ParameterValues& values, CaptureCalls& calls, s
       lag_(values.distribution("lag")),
       counter_lead_(values.integer("counter_lead")),
       is_through_calls_(migrates_through_calls(&spec_of(values))),
-      released_(released) {
+      released_(released),
+      loop_({.failure = {.backoff = {kCopyRetryPause, kCopyRetryPause}},
+             .workers = std::numeric_limits<std::int64_t>::max(),
+             .timer = kLag,
+             .draws = kLag},
+            *this) {
+  loop_.use(this);
   const SystemGraph::Groups facades = facades_of(spec_of(values));
   const std::vector<SystemBehind> systems = systems_behind(values);
   for (const Call& call : (facades.empty() ? values : facades.front()->values).calls()) {
@@ -89,6 +95,12 @@ void ChangeCopier::start(Context& ctx, const std::vector<Positions>& handed_down
       log->start(ctx, system < handed_down.size() ? handed_down[system] : Positions());
 }
 
+void ChangeCopier::abandon(Context& ctx) {
+  loop_.drop_recallable(ctx);
+  for (const auto& [key, open] : open_)
+    if (open.calling) loop_.drop(ctx, *open.calling);
+}
+
 void ChangeCopier::on_message(Context& ctx, const Envelope& envelope) {
   for (std::size_t system = 0; system < sources_.size(); ++system)
     if (const Source& source = sources_[system];
@@ -97,7 +109,7 @@ void ChangeCopier::on_message(Context& ctx, const Envelope& envelope) {
 }
 
 void ChangeCopier::on_timer(Context& ctx, TimerId timer) {
-  if (const auto key = timers_.take(table_key(timer))) return write_next(ctx, *key);
+  if (loop_.on_timer(ctx, timer)) return;
   for (std::size_t system = 0; system < sources_.size(); ++system)
     if (const auto& log = sources_[system].log; log && log->on_timer(ctx, timer)) return take_read(ctx, system);
 }
@@ -120,8 +132,8 @@ void ChangeCopier::on_stop(Context& ctx) {
 void ChangeCopier::audit(Audit& audit) const {
   for (const Source& source : sources_)
     if (source.log) audit.copies_from(source.server, source.log->done());
-  for (const auto& [key, changes] : changes_)
-    for (const Change& change : changes) audit.will_copy(server(change.system), event_of(change));
+  for (const auto& [key, open] : open_)
+    for (const Change& change : open.changes) audit.will_copy(server(change.system), event_of(change));
 }
 
 void ChangeCopier::set_retired(Context& ctx, std::size_t route, bool is_retired) {
@@ -136,7 +148,8 @@ void ChangeCopier::release(Context& ctx, std::int64_t position) {
     if (log.item(change.ticket).position < position && route_of(event_of(change).key) == route)
       log.finish(ctx, change.ticket);
     else
-      take(ctx, change);
+      enqueue(ctx, change);
+  loop_.take_work(ctx);
 }
 
 std::vector<Positions> ChangeCopier::saved_positions() const {
@@ -170,8 +183,8 @@ std::optional<ChangeCopier::Sequence> ChangeCopier::sequence_after(std::size_t s
 
 bool ChangeCopier::has_copied(std::size_t route, std::size_t system, Sequence before) const {
   const auto is_earlier = [&](const Change& change) { return change.system == system && change.sequence < before; };
-  return std::ranges::none_of(changes_, [&](const auto& of_key) {
-    return route_of(of_key.first) == route && std::ranges::any_of(of_key.second, is_earlier);
+  return std::ranges::none_of(open_, [&](const auto& of_key) {
+    return route_of(of_key.first) == route && std::ranges::any_of(of_key.second.changes, is_earlier);
   });
 }
 
@@ -182,8 +195,9 @@ void ChangeCopier::take_read(Context& ctx, std::size_t system) {
     const StoredEvent& event = item->event;
     const Change change{system, item->ticket, ++sequence_, event.version - 1, event.key == KeyValueStore::kCounter};
     if (is_fence(event.key)) on_fence_(system, event, change.sequence);
-    take(ctx, change);
+    enqueue(ctx, change);
   }
+  loop_.take_work(ctx);
 }
 
 bool ChangeCopier::needs_copy(const Change& change) {
@@ -197,23 +211,35 @@ bool ChangeCopier::needs_copy(const Change& change) {
   return !is_copy && sources_[target_of(change)].version_of(event.key) < event.version;
 }
 
-void ChangeCopier::take(Context& ctx, const Change& change) {
+void ChangeCopier::enqueue(Context& ctx, const Change& change) {
   if (!needs_copy(change)) return sources_[change.system].log->finish(ctx, change.ticket);
   const std::int64_t key = event_of(change).key;
   if (!is_through_calls_ && change.system == 0 && key >= 0 && route_of(key) >= released_)
     return held_.push_back(change);
-  std::deque<Change>& waiting = changes_[key];
+  std::deque<Change>& waiting = open_[key].changes;
   waiting.push_back(change);
-  if (waiting.size() == 1) write_after(ctx, key, lag_.sample_duration(ctx.random(kLag)));
+  if (waiting.size() == 1) ready_.push_back(key);
 }
 
-void ChangeCopier::write_after(Context& ctx, std::int64_t key, Duration delay) {
-  timers_.set(table_key(ctx.set_timer(kLag, delay)), key);
+// The loop has one change of a key at a time, so the event's key serves instead of a receipt.
+std::optional<WorkQueue::Taken> ChangeCopier::take(Context&) {
+  if (ready_.empty()) return {};
+  const StoredEvent& event = event_of(open_.at(ready_.front()).changes.front());
+  ready_.pop_front();
+  return Taken{.event = event, .number = event.version};
 }
 
-void ChangeCopier::write_next(Context& ctx, std::int64_t key) {
-  const Change& change = changes_.at(key).front();
-  const StoredEvent& event = event_of(change);
+const Distribution& ChangeCopier::service_time(const StoredEvent& event) const {
+  return open_.at(event.key).has_lagged ? no_lag_ : lag_;
+}
+
+void ChangeCopier::apply(Context& ctx, Slot slot) {
+  const StoredEvent& event = loop_.taken(slot).event;
+  const std::int64_t key = event.key;
+  OpenKey& open = open_.at(key);
+  open.has_lagged = true;
+  open.calling = slot;
+  const Change& change = open.changes.front();
   Origin origin = change.is_own ? calls_.next_origin(ctx) : event.origin;
   if (is_through_calls_ && origin.answered_to != kRedeliverable) origin.answered_to = 0;
   Operation operation = repetition_of(event);
@@ -227,44 +253,61 @@ void ChangeCopier::write_next(Context& ctx, std::int64_t key) {
 }
 
 void ChangeCopier::on_call_end(Context& ctx, std::int64_t key, const CallEnd& end) {
-  Change& change = changes_.at(key).front();
+  OpenKey& open = open_.at(key);
+  const Slot slot = *std::exchange(open.calling, std::nullopt);
+  Change& change = open.changes.front();
   const StoredEvent& event = event_of(change);
   Source& other = sources_[target_of(change)];
   // A service that recognises the user's operation reports success without a version. A fallback reports none, or an
   // earlier one.
   const bool is_written = end.is_ok && end.result.version >= (end.is_full ? 1 : event.version);
-  const bool is_forgotten =
-      was_answered_expired(end) || (end.is_ok && !is_written && (end.is_full || end.failure == Failure::timeout));
-  if (is_forgotten && !std::exchange(change.is_own, true)) return write_next(ctx, key);
+  const bool is_forgotten = was_answered_expired(end) ||
+                            (end.is_ok && !is_written && (end.is_full || end.failure == orrery::Failure::timeout));
+  if (is_forgotten && !std::exchange(change.is_own, true)) return apply(ctx, slot);
   if (is_written) {
     ctx.record(kChangeCopied, other.server, key, event.version, event.value);
     if (!change.is_own && !is_through_calls_) other.own.insert({key, end.result.version});
-    return finish(ctx, key);
+    loop_.finish(ctx, slot, Verdict::done);
+  } else if (end.is_conflict()) {
+    on_conflict(ctx, slot, change, end.result.version);
+  } else {
+    loop_.fail(ctx, slot);
   }
-  if (!end.is_conflict()) return write_after(ctx, key, kCopyRetryPause);
-  if (end.result.version >= event.version) {
-    ctx.record(kChangeSkipped, other.server, key, event.version, end.result.version);
-    return finish(ctx, key);
+  loop_.take_work(ctx);
+}
+
+void ChangeCopier::on_conflict(Context& ctx, Slot slot, Change& change, std::int64_t other_version) {
+  const StoredEvent& event = event_of(change);
+  const auto record = [&](Name what) {
+    ctx.record(what, server(target_of(change)), event.key, event.version, other_version);
+  };
+  if (other_version >= event.version) {
+    record(kChangeSkipped);
+    return loop_.finish(ctx, slot, Verdict::recognised);
   }
+  loop_.end_processing(ctx, slot, Span::End::failed);
   // A store may remember a conflict of the user's operation, so only the capture's own shows what it has now.
   const bool was_own = std::exchange(change.is_own, true);
   if (find_event_domain(event.what.id()) == nullptr) {
-    ctx.record(kChangeForced, other.server, key, event.version, end.result.version);
-    change.expected = end.result.version;
+    record(kChangeForced);
+    change.expected = other_version;
   } else if (was_own) {
-    return ctx.record(kChangeBlocked, other.server, key, event.version, end.result.version);
+    // The change stays first in its queue, so it blocks only its key. Verdict::block would mean all keys.
+    record(kChangeBlocked);
+    return loop_.drop(ctx, slot);
   }
-  write_after(ctx, key, kCopyRetryPause);
+  loop_.retry(ctx, slot, kCopyRetryPause);
 }
 
-void ChangeCopier::finish(Context& ctx, std::int64_t key) {
-  const auto waiting = changes_.find(key);
-  const Change change = waiting->second.front();
-  waiting->second.pop_front();
-  if (waiting->second.empty())
-    changes_.erase(waiting);
+void ChangeCopier::finish(Context& ctx, Receipt, const StoredEvent& event, Verdict) {
+  const auto open = open_.find(event.key);
+  std::deque<Change>& waiting = open->second.changes;
+  const Change change = waiting.front();
+  waiting.pop_front();
+  if (waiting.empty())
+    open_.erase(open);
   else
-    write_after(ctx, key, Duration());
+    ready_.push_back(event.key);
   sources_[change.system].log->finish(ctx, change.ticket);
 }
 

@@ -1,4 +1,5 @@
-// Follows the feed of each store of a migration, and repeats every change on the other side.
+// Follows the feed of each store of a migration, and repeats every change on the other side. It is the queue and the
+// effect of a ConsumerLoop. The loop has a worker for each key, and the lag is its service time.
 //
 //   read --lag over, no earlier change of its key is open--> written --ok--> done
 //                                                              |--conflict, the other side is as far--> done
@@ -18,10 +19,12 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "parts/consumer/consumer_loop.h"
 #include "parts/consumer/log_follower.h"
 #include "patterns/strangler_fig/capture_calls.h"
 #include "patterns/strangler_fig/feed_end_probe.h"
@@ -29,7 +32,7 @@
 namespace orrery::strangler {
 
 // Systems are numbered as the capture's calls: 0 is the legacy system. Key k belongs to the route k mod routes.
-class ChangeCopier {
+class ChangeCopier final : private WorkQueue, private ConsumerLoop::Effect {
  public:
   // Orders the changes and fences of one system as they were read.
   using Sequence = std::int64_t;
@@ -41,6 +44,8 @@ class ChangeCopier {
 
   // `handed_down` is empty, or has the positions of an earlier leader for each system.
   void start(Context& ctx, const std::vector<Positions>& handed_down);
+  // Gives up the changes in progress. The owner forgets their calls, and destroys the copier.
+  void abandon(Context& ctx);
   void on_message(Context& ctx, const Envelope& envelope);
   void on_timer(Context& ctx, TimerId timer);
   void on_synced(Context& ctx, SyncId sync);
@@ -61,7 +66,7 @@ class ChangeCopier {
   // All that the legacy system's feed had when it was first read is on both sides.
   bool has_copied_history() const;
   std::int64_t backlog(const FeedEndProbe::Answer& feed) const;
-  std::int64_t open_keys() const { return std::ssize(changes_); }
+  std::int64_t open_keys() const { return std::ssize(open_); }
   // The sequence that follows the first `end` positions of a feed with one partition, once they have been read.
   std::optional<Sequence> sequence_after(std::size_t system, std::int64_t end) const;
   bool has_copied(std::size_t route, std::size_t system, Sequence before) const;
@@ -73,6 +78,12 @@ class ChangeCopier {
     Sequence sequence = 0;
     std::int64_t expected = 0;  // the version on the other side that it is written over
     bool is_own = false;        // it is written as the capture's operation
+  };
+  using Slot = ConsumerLoop::Slot;
+  struct OpenKey {
+    std::deque<Change> changes;   // in order, and never empty; the first is ready, in the loop, or blocked
+    bool has_lagged = false;      // the lag is over, for all changes that join the queue
+    std::optional<Slot> calling;  // of the first change, while its call is under way
   };
   struct Source {
     NodeId server = kNoNode;  // names the system in events: the first node that the facade calls
@@ -97,25 +108,28 @@ class ChangeCopier {
     return change.system == 0 ? route_of(event_of(change).key) + 1 : 0;
   }
   void take_read(Context& ctx, std::size_t system);
-  void take(Context& ctx, const Change& change);
+  void enqueue(Context& ctx, const Change& change);
   bool needs_copy(const Change& change);
-  void write_after(Context& ctx, std::int64_t key, Duration delay);
-  void write_next(Context& ctx, std::int64_t key);
-  void finish(Context& ctx, std::int64_t key);
+  std::optional<Taken> take(Context& ctx) override;
+  const Distribution& service_time(const StoredEvent& event) const override;
+  void apply(Context& ctx, Slot slot) override;
+  void on_conflict(Context& ctx, Slot slot, Change& change, std::int64_t other_version);
+  void finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) override;
 
   const ParameterValues& values_;
   CaptureCalls& calls_;
   const OnFence on_fence_;
-  const Distribution lag_;
+  const Distribution lag_, no_lag_;
   const std::int64_t counter_lead_;  // 0: counters are not copied
   const bool is_through_calls_;
   std::vector<Source> sources_;
-  std::map<std::int32_t, std::int64_t> first_ends_;     // of the legacy system's partitions, when they were first read
-  std::map<std::int64_t, std::deque<Change>> changes_;  // by key, in order; the first is being written, or waits
-  FlatTable<std::int64_t> timers_;                      // the keys whose next change is due then
-  std::size_t released_;                                // routes
-  std::vector<Change> held_;                            // of the other routes
+  std::map<std::int32_t, std::int64_t> first_ends_;  // of the legacy system's partitions, when they were first read
+  std::map<std::int64_t, OpenKey> open_;
+  std::deque<std::int64_t> ready_;  // the open keys whose first change the loop has not taken yet
+  std::size_t released_;            // routes
+  std::vector<Change> held_;        // of the other routes
   Sequence sequence_ = 0;
+  ConsumerLoop loop_;
 };
 
 }  // namespace orrery::strangler

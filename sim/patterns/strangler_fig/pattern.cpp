@@ -121,7 +121,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Keeps the data of the legacy system and the new services in sync. It copies the existing data (a "
                "backfill), then copies later changes in both directions",
        .parameters = &ChangeCapture::parameters,
-       .uses = {.disk = true},
+       .uses = {.service_time = true, .disk = true},
        .fields = ChangeCapture::fields,
        .events = ChangeCapture::events,
        .messages = message_types<ServiceCall, Fetch, ConfirmRead, BeginSnapshot, CopyKeys, Backfilled, Drained,
