@@ -1,13 +1,10 @@
 #include "parts/server/service.h"
 
 #include <algorithm>
-#include <any>
 
 #include "base/core/check.h"
-#include "base/core/external_service.h"
 #include "parts/calls/call_events.h"
 #include "parts/calls/spans.h"
-#include "parts/calls/step_values.h"
 #include "parts/data/change_log.h"
 #include "parts/data/journal.h"
 #include "parts/data/machines.h"
@@ -20,7 +17,6 @@
 #include "parts/protocol/store_events.h"
 #include "parts/server/call_plan.h"
 #include "parts/server/data_audit.h"
-#include "parts/server/write_events.h"
 
 namespace orrery {
 
@@ -231,134 +227,6 @@ void Service::on_served(Context& ctx, std::uint32_t slot) {
   if (!holds_worker_) take_up(ctx);
 }
 
-// The holder of a lock keeps its worker, because those who wait for the lock could take all the others.
-StepRunner::Job Service::job_of(std::uint32_t slot) const {
-  const Request& request = requests_[slot];
-  return {.ticket = slot,
-          .handler = request.handler,
-          .origin = request.origin,
-          .key = request.idempotency_key,
-          .entity = request.operation.key,
-          .operation = request.operation.what,
-          .announced = request.announced,
-          .lends_worker = request.has_worker && !locks_.is_used(),
-          .has_own_write = store_ && !request.is_committed};
-}
-
-std::uint64_t Service::begin_background(std::uint64_t ticket) {
-  Request copy = requests_[static_cast<std::uint32_t>(ticket)];
-  copy.deadline = Instant::max();
-  return requests_.add(std::move(copy));
-}
-
-void Service::will_publish(Context& ctx, const Request& request, const steps::Step& part) {
-  if (handlers_.empty()) journal(ctx).will_publish(ctx.self(), request.origin, std::nullopt);
-  // That covers the calls that every write makes.
-  if (handlers_.empty() && (short_forms_.size() == 1 || is_query(request.operation.what))) return;
-  for (const steps::Step& step : part.steps)
-    if (step.publishes && !step.has_own_origin && step.chance == 1 && step.times_min > 0)
-      journal(ctx).will_publish(ctx.self(), request.origin, step.call);
-}
-
-bool Service::prepare_call(Context& ctx, std::uint64_t ticket, const steps::Step& step, CallRequest& made) {
-  const Request& request = requests_[static_cast<std::uint32_t>(ticket)];
-  if (step.only_writes && is_query(request.operation.what)) return false;
-  const std::int64_t key = made.operation.key;
-  Operation& operation = made.operation = request.operation;
-  made.deadline = time_until(request.deadline, ctx.clock());
-  // A bulk insert takes the path of a write to the store, without that write's other calls.
-  if (operation.what == kBulkInsert) {
-    made.size += inserted_bytes(operation);
-    return !store_ && !step.publishes && !is_query(step.operation) &&
-           (step.holds_data || !request.handler->has_data_call);
-  }
-  // A body that came with the request, such as a fencing token, is meant for the store.
-  if (step.publishes || store_) operation.body = step.publishes ? request.event : StoredValue();
-  // A version condition refers to the data, and no longer holds after the commit.
-  if (request.is_committed) operation.expected = kAnyVersion;
-  if (handlers_.empty()) return true;
-
-  if (step.is_first_write)
-    for (const std::size_t call : step.announced_by) journal(ctx).will_publish(ctx.self(), request.origin, call);
-  operation.key = key;
-  if (!step.holds_data) operation.expected = kAnyVersion;
-  if (!step.holds_data && request.handler->has_data_call) operation.undoes = 0;
-  if (!step.publishes) {
-    if (step.operation != Name()) operation.what = step.operation;
-    if (operation.what != request.operation.what) operation.value = value_for(operation.what, operation.value);
-    operation.value = step.value.value_or(operation.value);
-    return true;
-  }
-  const auto* written = request.event.as<StoredEvent>();
-  StoredEvent message = written != nullptr ? *written : StoredEvent{operation.what, key, 0, operation.value};
-  operation.body = message_of_step(step, message, made, step.has_own_origin ? Origin() : request.origin);
-  return true;
-}
-
-void Service::on_step_end(Context& ctx, std::uint64_t ticket, const steps::Step& step, const CallEnd& end) {
-  Request& request = requests_[static_cast<std::uint32_t>(ticket)];
-  if (step.holds_data) {
-    request.result = forwarded_result(end);
-  } else if (handlers_.empty() && (calls_by_key_ || !request.handler->has_data_call) && !request.is_committed &&
-             !step.publishes) {
-    if (end.is_ok || end.is_conflict()) request.result = end.result;
-  }
-  request.is_full = request.is_full && end.is_full;
-  request.has_effect = request.has_effect || end.is_ok || end.may_have_effect;
-  if (handlers_.empty() || !end.is_ok) return;
-  if (!step.is_first_write)
-    for (const std::size_t call : step.announced_by) journal(ctx).will_publish(ctx.self(), request.origin, call);
-  Operation write = request.operation;
-  if (step.operation != Name()) write.what = step.operation;
-  write.value = step.value.value_or(write.value);
-  if (step.holds_data && !is_query(write.what) && end.result.version > 0)
-    request.event = StoredValue::of(event_of_write(write, end.result));
-}
-
-void Service::on_step_error(Context& ctx, std::uint64_t ticket) {
-  blame(ctx, kErrorAnswered, requests_[static_cast<std::uint32_t>(ticket)]);
-}
-
-// A write without a version did not reach the data: a fallback answered, or it is a late duplicate.
-bool Service::call_after_commit(Context& ctx, std::uint32_t slot) {
-  Request& request = requests_[slot];
-  const steps::Handler& handler = *request.handler;
-  if (handler.after_commit.steps.empty() || request.is_committed || request.has_failed) return false;
-  const bool has_data = store_ || handler.has_data_call;
-  const Name what = request.operation.what;
-  const bool is_read = is_query(what) || what == kRaise;
-  if (handlers_.empty() ? is_read || (has_data && request.result.version == 0)
-                        : !is_read && request.result.version == 0)
-    return false;
-  if (has_data && !is_read) {
-    const auto* stored = request.event.as<StoredEvent>();
-    StoredEvent event = stored != nullptr ? *stored : event_of_write(request.operation, request.result);
-    event.origin = request.origin;
-    event.effect = store_ ? request.idempotency_key : idempotency_key(request.idempotency_key, 0);
-    request.event = StoredValue::of(std::move(event));
-    request.has_effect = true;
-  }
-  request.is_committed = true;
-  steps_.run(ctx, job_of(slot), handler.after_commit);
-  return true;
-}
-
-// A store has released its worker before the commit.
-void Service::on_steps_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) {
-  const auto slot = static_cast<std::uint32_t>(ticket);
-  Request& request = requests_[slot];
-  if (request.stage == Request::Stage::before_queue) return enqueue(ctx, slot);
-  if (request.stage == Request::Stage::before_response) return respond(ctx, slot);
-  if (request.stage == Request::Stage::undoing)
-    return answer(ctx, slot, outcome == CallsOutcome::refused ? AnswerStatus::conflict : AnswerStatus::failed);
-  request.has_failed = outcome != CallsOutcome::done;
-  if (store_ && request.is_committed)
-    return answer(ctx, slot, request.has_failed ? AnswerStatus::failed : AnswerStatus::ok);
-  if (!handlers_.empty())
-    request.result.status = outcome == CallsOutcome::refused ? AnswerStatus::conflict : AnswerStatus::ok;
-  if (store_ || !call_after_commit(ctx, slot)) finish(ctx, slot);
-}
-
 void Service::finish(Context& ctx, std::uint32_t slot) {
   Request& request = requests_[slot];
   if (!request.has_failed && has_effects_ && !is_for_probe(request.origin)) apply_effect(ctx, request);
@@ -373,83 +241,12 @@ void Service::finish(Context& ctx, std::uint32_t slot) {
   take_up(ctx);
 }
 
-void Service::serve(Context& ctx, std::uint32_t slot) {
-  if (!store_) return answer(ctx, slot, AnswerStatus::ok);
-  Request& request = requests_[slot];
-  if (std::ranges::find(operations_, request.operation.what) == operations_.end()) {
-    store_->give_up(request.position);
-    blame(ctx, kErrorAnswered, request);
-    return answer(ctx, slot, AnswerStatus::failed);
-  }
-  const steps::Step& after_commit = request.handler->after_commit;
-  if (!after_commit.steps.empty()) will_publish(ctx, request, after_commit);
-  request.idempotency_key = server_.key_of_attempt(request.operation, request.idempotency_key, [&](IdempotencyKey key) {
-    return store_->effects().has(request.origin, key);
-  });
-  request.result = store_->carry_out(ctx, request.origin, request.idempotency_key, request.operation, request.position);
-  copy_->on_written(store_->written());
-  if (is_audited_)
-    for (const StoredEvent& event : store_->written())
-      ctx.record(store::kValueStored, request.from, event.key, event.version, event.value);
-  if (!after_commit.steps.empty() && !store_->written().empty())
-    request.event = StoredValue::of(store_->written().back());
-  const bool is_write = !store_->machine().is_read(request.operation.what);
-  request.has_effect = is_write && request.result.status == AnswerStatus::ok;
-  unanswered_.push_back({store_->latest(), slot, request.result.status});
-  answer_what_is_durable(ctx);
-}
-
-// In the order in which they were carried out. A read waits too: what it saw might not survive a crash.
-void Service::answer_what_is_durable(Context& ctx) {
-  while (!unanswered_.empty() && may_be_told(unanswered_.front().write)) {
-    const Unanswered next = unanswered_.front();
-    unanswered_.pop_front();
-    if (next.status == AnswerStatus::ok) steps_.end_saga(ctx, next.slot, CallsOutcome::done);
-    if (next.status != AnswerStatus::ok || !call_after_commit(ctx, next.slot)) answer(ctx, next.slot, next.status);
-  }
-}
-
 void Service::on_synced(Context& ctx, SyncId sync) {
   if (!store_) return;
   store_->on_synced(ctx, sync);
   copy_->on_synced(ctx);
   answer_what_is_durable(ctx);
   end_handler(ctx);
-}
-
-std::pair<Service::Memory*, Instant> Service::idempotency_keys(Context& ctx) {
-  if (!is_idempotent_) return {};
-  if (!has_durable_keys_) return {&memory_, ctx.clock()};
-  auto& store = dynamic_cast<ExternalService&>(ctx);
-  std::any* shared = store.external_state();
-  if (shared != nullptr && !shared->has_value()) *shared = memory_;
-  return {std::any_cast<Memory>(shared), store.external_clock()};
-}
-
-// Another attempt at the same may have had its effect while this one was worked on.
-void Service::apply_effect(Context& ctx, Request& request) {
-  const auto [keys, now] = idempotency_keys(ctx);
-  if (is_idempotent_ && keys == nullptr) {
-    request.has_failed = true;
-    return;
-  }
-  if (remembers_undo_) {
-    const auto step =
-        static_cast<std::uint64_t>(request.operation.undoes != 0 ? request.operation.undoes : request.idempotency_key);
-    const bool* mark = is_undone_.find(step);
-    const bool was_applied = mark != nullptr && !*mark;
-    if (request.operation.undoes == 0 && mark != nullptr && *mark) {
-      request.has_failed = true;
-      request.result = AnswerStatus::conflict;
-      return;
-    }
-    is_undone_.set(step, request.operation.undoes != 0);
-    if (request.operation.undoes != 0 && !was_applied) return;
-  }
-  const bool is_known = is_idempotent_ && keys->knows(request.idempotency_key, now);
-  tell(ctx, is_known ? kEffectKnown : kEffectApplied, request, request.idempotency_key);
-  if (!is_known) journal(ctx).had_effect(ctx.self(), request.origin, request.idempotency_key, is_idempotent_);
-  if (is_idempotent_ && !is_known) keys->add(request.idempotency_key, now);
 }
 
 void Service::answer(Context& ctx, std::uint32_t slot, AnswerStatus status) {
@@ -521,17 +318,6 @@ void Service::end_handler(Context& ctx) {
   if (store_) store_->sync(ctx);
   pool_.expose(ctx, in_flight_);
   if (!holds_worker_) ctx.expose(kInFlight, in_flight_);
-}
-
-bool Service::Memory::knows(IdempotencyKey key, Instant now) {
-  for (; !order.empty() && now - order.front().first > keeps; order.pop_front())
-    keys.take(static_cast<std::uint64_t>(order.front().second));
-  return keys.contains(static_cast<std::uint64_t>(key));
-}
-
-void Service::Memory::add(IdempotencyKey key, Instant now) {
-  order.emplace_back(now, key);
-  keys.set(static_cast<std::uint64_t>(key), true);
 }
 
 bool Service::audit(Context& ctx, Audit& audit) {
