@@ -254,12 +254,9 @@ void StepRunner::call(Context& ctx, std::uint32_t slot) {
   callers_[step.call].call(ctx, request, slot);
 }
 
-void StepRunner::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
-  const auto slot = static_cast<std::uint32_t>(ticket);
-  const Frame& frame = frames_[slot];
+void StepRunner::report_call(Context& ctx, const Frame& frame, const CallEnd& end, bool is_refused) {
   const steps::Step& step = *frame.step;
-  Running& running = jobs_[frame.scope.job];
-  const bool is_refused = end.is_conflict() && !is_stale_token(end.result);
+  const Running& running = jobs_[frame.scope.job];
   if (running.job.announced != kNoHandler && (end.is_ok || (is_refused && frame.scope.ignores_refusal)))
     journal(ctx).call_done(running.job.announced, position_of_step(frame.scope.repetition, step));
   if (running.background != kNoBackground && end.is_ok)
@@ -269,15 +266,27 @@ void StepRunner::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
         {ctx.self(), step.call, step.has_own_origin ? Origin{ctx.self(), frame.operation} : running.job.origin,
          frame.what, frame.scope.entity, is_refused,
          is_refused ? frame.scope.ignores_refusal : frame.scope.ignores_failure, running.is_background});
-  if (step.has_own_origin && (!end.is_ok || end.result.is_duplicate)) {
+}
+
+void StepRunner::complete_operation(Context& ctx, OperationNumber operation, const CallEnd& end) {
+  if (!end.is_ok || end.result.is_duplicate) {
     // An earlier operation had the effect of a duplicate, so the history must not count it twice.
-    ctx.complete(frame.operation, !end.is_ok && end.may_have_effect ? Outcome::info : Outcome::failed);
-  } else if (step.has_own_origin) {
-    if (!end.is_full) ctx.record(calls::kPartAnswered, kNoNode, frame.operation, end.attempts, index(ctx.self()));
-    ctx.complete(frame.operation, Outcome::ok, end.result.value, end.result.version);
+    ctx.complete(operation, !end.is_ok && end.may_have_effect ? Outcome::info : Outcome::failed);
+  } else {
+    if (!end.is_full) ctx.record(calls::kPartAnswered, kNoNode, operation, end.attempts, index(ctx.self()));
+    ctx.complete(operation, Outcome::ok, end.result.value, end.result.version);
   }
-  if (step.has_own_origin && end.is_ok && end.is_full)
-    journal(ctx).step_succeeded({ctx.self(), frame.operation}, end.result.is_duplicate);
+  if (end.is_ok && end.is_full) journal(ctx).step_succeeded({ctx.self(), operation}, end.result.is_duplicate);
+}
+
+void StepRunner::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
+  const auto slot = static_cast<std::uint32_t>(ticket);
+  const Frame& frame = frames_[slot];
+  const steps::Step& step = *frame.step;
+  Running& running = jobs_[frame.scope.job];
+  const bool is_refused = end.is_conflict() && !is_stale_token(end.result);
+  report_call(ctx, frame, end, is_refused);
+  if (step.has_own_origin) complete_operation(ctx, frame.operation, end);
   if (!end.is_ok && !is_refused)
     running.has_timed_out = end.failure == Failure::timeout || end.failure == Failure::deadline;
   // Without an idempotency key, the refusal of a retry says nothing about the attempts that timed out.

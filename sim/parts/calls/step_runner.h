@@ -152,6 +152,10 @@ class StepRunner final : private CallOwner {
   void act(Context& ctx, std::uint32_t slot);
   void end_action(Context& ctx, std::uint32_t slot, CallsOutcome outcome);
   void call(Context& ctx, std::uint32_t slot);
+  // Tells the journal how the frame's call has ended.
+  void report_call(Context& ctx, const Frame& frame, const CallEnd& end, bool is_refused);
+  // Of a step with an origin of its own.
+  static void complete_operation(Context& ctx, OperationNumber operation, const CallEnd& end);
   void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
   void advance(Context& ctx, std::uint32_t slot);
   void finish(Context& ctx, std::uint32_t slot, CallsOutcome outcome);

@@ -450,22 +450,27 @@ void Ledger::handled(NodeId node, const StoredEvent& event, Handling handling) {
     return;
   }
   entry->moved = now;
-  if (!is_last) return;
-  if (!obligation->handling) add_backlog(reader, -1);
-  obligation->handler = node;
-  obligation->handling = handling;
+  if (is_last) discharge(*entry, *obligation, node, reader, handling);
+}
+
+void Ledger::discharge(Entry& entry, Obligation& obligation, NodeId node, NodeId reader, Handling handling) {
+  NodeState& state = book_.nodes[index(reader)];
+  const Instant now = world_.now();
+  if (!obligation.handling) add_backlog(reader, -1);
+  obligation.handler = node;
+  obligation.handling = handling;
   if (Write& first = book_.first_kept[book_.topology.index_of(node)];
-      first.operation == 0 && entry->write.is_acknowledged())
-    first = entry->write;
-  obligation->time = now;
+      first.operation == 0 && entry.write.is_acknowledged())
+    first = entry.write;
+  obligation.time = now;
   Duration& longest = book_.accounts[book_.topology.index_of(node)].longest_delay;
-  if (entry->write.invoked >= std::max(last_fault_, state.started))
-    longest = std::max(longest, now - entry->write.invoked);
-  obligation->record = world_.current_event();
-  if (!obligation->is_settled()) return;
-  state.progress->add_key(entry->write.key, origin.operation);
-  --entry->unsettled;
-  settle_if_done(*entry);
+  if (entry.write.invoked >= std::max(last_fault_, state.started))
+    longest = std::max(longest, now - entry.write.invoked);
+  obligation.record = world_.current_event();
+  if (!obligation.is_settled()) return;
+  state.progress->add_key(entry.write.key, entry.write.operation);
+  --entry.unsettled;
+  settle_if_done(entry);
 }
 
 void Ledger::rebuilds(NodeId view, bool is_done) {

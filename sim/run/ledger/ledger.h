@@ -96,6 +96,8 @@ class Ledger final : public Sink, private Witness, private Journal {
   void owe_published(Entry& entry, NodeId producer, const Readers& readers, std::int64_t id);
   // Whether the reader has now handled as many events of the operation as it is owed.
   bool completes(Entry& entry, NodeId reader, std::int64_t id) const;
+  // `node`, an instance of the reader, has handled the last event of the obligation.
+  void discharge(Entry& entry, Obligation& obligation, NodeId node, NodeId reader, Handling handling);
   void add_backlog(NodeId reader, std::int64_t events);
   // Of an acknowledged entry: counts its applications, once for each store.
   void count_applications(Entry& entry);
