@@ -63,11 +63,6 @@ void Route::settle(Context& ctx) {
   while (const auto next = limits_.next()) callers()[next->caller]->let_in(ctx, next->slot);
 }
 
-std::optional<Duration> Route::timeout() const {
-  if (!policies(0).has("deadline")) return std::nullopt;
-  return policies(0).duration("deadline");
-}
-
 void Route::on_change(Context& ctx, const Endpoint& endpoint) {
   for (const auto& caller : callers()) {
     if (caller == nullptr) continue;
@@ -79,6 +74,7 @@ void Route::on_change(Context& ctx, const Endpoint& endpoint) {
 }
 
 std::unique_ptr<Caller> Route::start_caller(Context& ctx, std::uint32_t number, const Call& call) {
+  timeout_ = call.policies.has("deadline") ? std::optional(call.policies.duration("deadline")) : std::nullopt;
   Call limited = call;
   if (call.policies.has("retry") && !call.policies.has("retry_budget"))
     ORRERY_CHECK(limited.policies.set("retry_budget", fmt::format("limit max={}", retries_max_)).has_value(),

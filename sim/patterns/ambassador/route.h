@@ -40,7 +40,7 @@ class Route final : private CallerSet {
   std::size_t process_of(std::uint64_t connection) const;
   const std::string& target() const { return target_; }
   // The time that all attempts together may take: Envoy's route timeout.
-  std::optional<Duration> timeout() const;
+  std::optional<Duration> timeout() const { return timeout_; }
 
  private:
   std::unique_ptr<Caller> start_caller(Context& ctx, std::uint32_t number, const Call& call) override;
@@ -52,6 +52,7 @@ class Route final : private CallerSet {
   const std::int64_t retries_max_;
   const std::size_t processes_;
   UpstreamLimits limits_;
+  std::optional<Duration> timeout_;    // of the policies in force, once the route has started
   std::uint64_t earlier_accepts_ = 0;  // the run begins at a random point of a worker's turn
 };
 

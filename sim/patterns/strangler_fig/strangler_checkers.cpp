@@ -78,6 +78,7 @@ bool ShadowWithoutSideEffects::is_effect_of_copy(const Record& record) const {
 // A service tells of an effect by its idempotency key, a store by the operation.
 void ShadowWithoutSideEffects::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
+    if (record.kind != RecordKind::event) continue;
     if ((is_event(record, kCopied) || is_event(record, kControlCopied)) && facades_.position(record.node)) {
       exercise();
       add_keys(record.b);
@@ -113,11 +114,8 @@ void PassedRequests::on_start(const RunInfo& info) {
   for (const RunInfo::NodeInfo& node : info.nodes) names_.push_back(node.name);
 }
 
-std::optional<PassedRequests::Passed> PassedRequests::follow(const Record& record) {
-  if (record.kind != RecordKind::event) return std::nullopt;
-  const auto facade = facades_.position(record.node);
-  if (!facade) return std::nullopt;
-  Route& route = known_[*facade][record.peer];
+std::optional<PassedRequests::Passed> PassedRequests::follow_facade(std::size_t facade, const Record& record) {
+  Route& route = known_[facade][record.peer];
   if (record.name == kRouteSet.id()) {
     route.step = {static_cast<Stage>(record.a), record.b};
     route.epoch = record.c;
@@ -126,7 +124,7 @@ std::optional<PassedRequests::Passed> PassedRequests::follow(const Record& recor
   if (record.name == kToNew.id()) side = Side::new_system;
   if (record.name == kToOld.id()) side = Side::old_system;
   if (!side && record.name != kWaitsForMove.id()) return std::nullopt;
-  return Passed{*facade, record.peer, record.b / keys_per_user_, route, side};
+  return Passed{facade, record.peer, record.b / keys_per_user_, route, side};
 }
 
 void StickyCanary::on_batch(const RecordBatch& batch) {

@@ -95,10 +95,16 @@ class PassedRequests {
   };
   void on_start(const RunInfo& info);
   // Nothing where the Record is none of a request that a facade gave on, or has wait.
-  std::optional<Passed> follow(const Record& record);
+  std::optional<Passed> follow(const Record& record) {
+    if (record.kind != RecordKind::event) return std::nullopt;
+    const auto facade = facades_.position(record.node);
+    return facade ? follow_facade(*facade, record) : std::nullopt;
+  }
   const std::string& name(NodeId node) const { return names_[index(node)]; }
 
  private:
+  std::optional<Passed> follow_facade(std::size_t facade, const Record& record);
+
   CheckedNodes facades_;
   std::int64_t keys_per_user_;
   std::vector<std::map<NodeId, Route>> known_;  // by facade

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <tuple>
 #include <utility>
 
 namespace orrery::ledger {
@@ -43,10 +42,11 @@ class Auditor final : private Audit {
     }
     for (const Row& row : std::exchange(rows_, {}))
       if (counts(row.node, row.partition)) hold(row);
-    for (const auto& [place, offered] : std::exchange(last_offers_, {})) {
-      offers_.push_back(offered);
-      last_events_.push_back(offered);
-    }
+    for (const auto& [place, by_key] : std::exchange(last_offers_, {}))
+      for (const auto& [key, offered] : by_key) {
+        offers_.push_back(offered);
+        last_events_.push_back(offered);
+      }
     // Only a node that acts as a primary has an outbox.
     for (auto& [node, partition, sent] : std::exchange(sent_, {}))
       findings_.sent[{account_, partition, counts(node, partition) ? kNoNode : node}] = std::move(sent);
@@ -67,12 +67,8 @@ class Auditor final : private Audit {
     for (std::uint32_t account = 0; account < topology.size(); ++account) {
       if (topology[account].source == nullptr) continue;
       const std::vector<NodeId>& nodes = topology[account].group->nodes;
-      for (const auto& [node, operation, offer] : last_events_)
-        for (const NodeId reader : std::span(nodes.data(), topology[account].is_shared ? 1 : nodes.size()))
-          if (offer.source == topology.index_of(*topology[account].source->to) &&
-              !book_.nodes[index(reader)].is_stuck &&
-              findings_.prospect(topology, operation, reader) == Prospect::coming)
-            findings_.unsettled.emplace(offer.key, account);
+      for (const NodeId reader : std::span(nodes.data(), topology[account].is_shared ? 1 : nodes.size()))
+        if (!book_.nodes[index(reader)].is_stuck) unsettle_coming_keys(account, reader);
     }
     return std::move(findings_);
   }
@@ -151,7 +147,7 @@ class Auditor final : private Audit {
     if (is_wanted(event)) offers_.push_back(offered);
     if (book_.topology.has_hops() &&
         (!book_.topology[account_].readers.empty() || is_broker(*book_.topology[account_].group->kind)))
-      last_offers_.insert_or_assign({node_, offered.offer.partition, event.key}, offered);
+      last_offers_[{node_, offered.offer.partition}].insert_or_assign(event.key, offered);
     if (const auto copied = copied_to_.find(account_); copied != copied_to_.end()) {
       const auto at = static_cast<std::size_t>(resolve(partition));
       if (at >= copied->second.size() || position >= copied->second[at]) add_row(event.key, event.lineage, true, {});
@@ -177,6 +173,18 @@ class Auditor final : private Audit {
   }
   void awaits(NodeId reader, std::int64_t position) override {
     findings_.holes.insert({book_.topology.reader_of(reader), position});
+  }
+
+  void unsettle_coming_keys(std::uint32_t account, NodeId reader) {
+    const std::uint32_t source = book_.topology.index_of(*book_.topology[account].source->to);
+    FlatTable<bool> is_coming;  // by operation, because each replica offers the same events
+    for (const auto& [node, operation, offer] : last_events_) {
+      if (offer.source != source) continue;
+      const auto number = static_cast<std::uint64_t>(operation);
+      if (!is_coming.contains(number))
+        is_coming.set(number, findings_.prospect(book_.topology, operation, reader) == Prospect::coming);
+      if (*is_coming.find(number)) findings_.unsettled.emplace(offer.key, account);
+    }
   }
 
   std::int32_t resolve(std::int32_t partition) const { return partition == kOwnPartition ? own_partition_ : partition; }
@@ -272,7 +280,7 @@ class Auditor final : private Audit {
   std::map<std::int32_t, Rank> ranks_;  // by partition
   std::vector<Row> rows_;
   std::vector<Offered> offers_;
-  std::map<std::tuple<NodeId, std::int32_t, std::int64_t>, Offered> last_offers_;  // by partition and key
+  std::map<std::pair<NodeId, std::int32_t>, std::map<std::int64_t, Offered>> last_offers_;  // by partition and key
   std::vector<Marked> sent_;
 };
 
@@ -288,12 +296,11 @@ Prospect Findings::prospect(const Topology& topology, OperationNumber operation,
   const auto found = operations.find(operation);
   if (found == operations.end()) return Prospect::gone;
   if (const auto own = found->second.by_reader.find(reader); own != found->second.by_reader.end()) return own->second;
-  const Link& link = *topology.of(reader).source;
-  const bool has_slots = topics_offered(*link.to->kind) == SourceRole::Topics::declared;
-  const TopicSlot slot = has_slots ? slot_of(*link.to, link.topic) : TopicSlot();
+  const std::uint32_t source = topology.index_of(*topology.of(reader).source->to);
+  const TopicSlot slot = topology.of(reader).slot;
   Prospect prospect = Prospect::gone;
   for (const Offer& offer : found->second.offers) {
-    if (offer.source != topology.index_of(*link.to) || !slot.has(offer.partition)) continue;
+    if (offer.source != source || !slot.has(offer.partition)) continue;
     if (const auto marks = sent.find({offer.source, offer.partition, offer.deposed});
         marks != sent.end() && pollers.contains(reader)) {
       if (offer.position >= marks->second.to && !marks->second.further.contains(offer.position))

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "parts/data/machines.h"
 #include "parts/kit/story_clock.h"
 
 namespace orrery::ledger {
@@ -60,7 +59,7 @@ class KeyComparison {
   }
 
  private:
-  std::int64_t initial(std::uint32_t account) const { return initial_value_of(topology_[account].group->values); }
+  std::int64_t initial(std::uint32_t account) const { return topology_[account].initial_value; }
   const Row* row(std::uint32_t account) const {
     const std::uint32_t* number = copies_.rows().find(account, key_);
     return number != nullptr ? &copies_.rows().all[*number] : nullptr;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "parts/data/machines.h"
 #include "parts/kit/carried.h"
 #include "parts/kit/store_operations.h"
 
@@ -38,6 +39,7 @@ Topology::Topology(const SystemGraph& system)
     const auto number = static_cast<std::uint32_t>(accounts_.size());
     of_node_.insert(of_node_.end(), group.nodes.size(), number);
     Account& account = accounts_.emplace_back(Account{.group = &group, .number = number, .home = number});
+    account.initial_value = initial_value_of(group.values);
     account.replicas = replicas_of(group);
     add_caller(account);
     add_client(account);
@@ -154,6 +156,7 @@ void Topology::add_consumer(Account& account) const {
   const Link& link = group.link(LinkType::reads);
   if (!group.kind->consumer || link.to == nullptr) return;
   account.source = &link;
+  account.slot = slot_of(*link.to, link.topic);
   // It is enough that one of several relays publishes a change.
   account.is_shared = shares_work(*group.kind, group.values) || effect_of(*group.kind) == ConsumerRole::Effect::relay;
   account.is_paired = is_paired(group.values, group.nodes.size());

@@ -35,6 +35,7 @@ class Topology {
 
     // Of a store. The stores behind one facade share their keys' histories: those of the account `home`.
     std::uint32_t home = 0;
+    std::int64_t initial_value = 0;            // of a key that was never written
     std::uint32_t replicas = 1;                // in each replica set
     const GroupSpec* facade = nullptr;         // it decides which of them serves a key
     std::vector<const GroupSpec*> sides = {};  // of a facade, by call: the store there, or nullptr
@@ -46,6 +47,7 @@ class Topology {
 
     // Of a consumer.
     const Link* source = nullptr;
+    TopicSlot slot = {};  // the partitions of the source that hold its topic
     bool is_shared = false, is_paired = false;
     bool counts_duplicates = false;  // no operation causes several of its events
 
