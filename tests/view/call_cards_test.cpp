@@ -168,6 +168,26 @@ TEST_CASE("calls: a migration shows measured shares, and none while its facade i
   CHECK(panel->captions(run.frame(18'500).time).at(0) == "no requests");
 }
 
+TEST_CASE("calls: the throttle of an elected capture is that of its leader") {
+  CalledRun run(test::scenario_of(
+      "../tests/patterns/strangler_fig/cases/paced-backfill",
+      {{"system.etcd", "{ kind: etcd, min_ttl: 1s }"},
+       {"system.capture.count", "2"},
+       {"system.capture.election", "{ coordinator: etcd, lease_duration: 1s }"},
+       {"faults", "[{ during: 1s..9s, crash: new-3 }, { during: 3s..6s, pause: leader of capture }]"}}));
+  const auto throttled = [&](std::int64_t milliseconds) {
+    const Content content = run.reader.at(run.frame(milliseconds));
+    std::vector<std::string> names;
+    for (const char* name : {"capture-1", "capture-2"})
+      if (content.nodes[index(run.node(name))].state.text == "throttled") names.emplace_back(name);
+    return names;
+  };
+  const std::vector<std::string> before = throttled(2500), after = throttled(7000);
+  CHECK(before.size() == 1);
+  CHECK(after.size() == 1);
+  CHECK(before != after);
+}
+
 TEST_CASE("calls: layered retries are counted") {
   CHECK_THAT(CalledRun(test::scenario_of("composed/layered-retries")).text(15'000), Contains("64 calls to database"));
 }

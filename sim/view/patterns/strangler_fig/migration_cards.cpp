@@ -1,6 +1,7 @@
 // A migration in the scene: routes as rows in the facade and the legacy system, and measured shares on the links.
 #include <fmt/format.h>
 
+#include "parts/election/candidate_events.h"
 #include "patterns/strangler_fig/guards.h"
 #include "patterns/strangler_fig/strangler_events.h"
 #include "patterns/strangler_fig/strangler_messages.h"
@@ -206,20 +207,35 @@ class FacadeCards {
         {"waits for a standby", "The backfill is suspended, because a standby does not respond"},
         {"lag unknown", "The backfill is suspended, because no primary reports the lag"}};
     const GroupSpec* capture = facade_.linked(LinkType::synced_by);
-    if (capture == nullptr || !capture->values.has("backfill.max_lag") || !any_runs(frame, capture->nodes)) return;
-    for (const auto& event : input_.file.latest_of(RecordKind::event, strangler::kBackfillThrottled.id(),
-                                                   capture->nodes[0], frame.event, 1)) {
-      const auto route = static_cast<std::size_t>(event.record.c);
-      if (route >= routes.size() || routes[route].data.copied == 1) continue;
-      const auto& reason = kReasons[std::clamp<std::int64_t>(event.record.a, 0, 2)];
-      for_each_card(*capture, frame, content, [&](Card& card, auto) {
-        card.state = {"throttled", Ink::slow};
-        const double copied = routes[route].data.copied;
-        put_after_warnings(card, {Part::Type::gauge, {phrase::percent(copied) + " backfilled"}, copied});
-        put_after_warnings(card, {.label = {std::string(reason.first), Ink::slow}});
-      });
-      say(content, Condition::Rank::transition, std::string(reason.second));
+    if (capture == nullptr || !capture->values.has("backfill.max_lag")) return;
+    const std::optional<Record> throttle = latest_throttle(*capture, frame);
+    if (!throttle) return;
+    const auto route = static_cast<std::size_t>(throttle->c);
+    if (route >= routes.size() || routes[route].data.copied == 1) return;
+    const auto& reason = kReasons[std::clamp<std::int64_t>(throttle->a, 0, 2)];
+    for_each_card(*capture, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
+      if (std::ranges::count(nodes, throttle->node) == 0) return;
+      card.state = {"throttled", Ink::slow};
+      const double copied = routes[route].data.copied;
+      put_after_warnings(card, {Part::Type::gauge, {phrase::percent(copied) + " backfilled"}, copied});
+      put_after_warnings(card, {.label = {std::string(reason.first), Ink::slow}});
+    });
+    say(content, Condition::Rank::transition, std::string(reason.second));
+  }
+
+  // With an election only a leader backfills. Each start and each new leadership begins another backfill.
+  std::optional<Record> latest_throttle(const GroupSpec& capture, const run_file::Frame& frame) const {
+    std::optional<Record> latest;
+    for (const NodeId node : capture.nodes) {
+      const run_file::NodeState& state = frame.state.nodes[index(node)];
+      const auto* token = state.field(election::kFencingToken.id());
+      if (!runs(frame, node) || (token != nullptr && token->value == 0)) continue;
+      const Instant since = token != nullptr ? token->since : state.since;
+      for (const auto& event :
+           input_.file.latest_of(RecordKind::event, strangler::kBackfillThrottled.id(), node, frame.event, 1))
+        if (event.record.time >= since && (!latest || event.record.id > latest->id)) latest = event.record;
     }
+    return latest;
   }
 
   static void show_service(const RouteView& route, const run_file::Frame& frame, Content& content) {
