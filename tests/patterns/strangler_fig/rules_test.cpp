@@ -265,6 +265,7 @@ TEST_CASE("a change is written on condition of the version before it, and as the
   CHECK(written.front().second.idempotency_key == 99);
   // The other side has version 1 alone: what is missing there is written over.
   node.receive(kCart, ServiceAnswer{written.front().second.from, {AnswerStatus::conflict, 10, 1}});
+  node.fire("retry-due");
   node.fire(kLag);
   REQUIRE(node.sent<ServiceCall>().size() == 1);
   CHECK(node.sent<ServiceCall>().front().second.operation.expected == 1);
@@ -284,6 +285,7 @@ TEST_CASE("a deposit is copied as a deposit, and is never forced over a missing 
   const auto events = std::make_shared<const std::vector<StoredEvent>>(1, event);
   node.receive(kShop, Fetched{.from = 0, .next = 1, .end = 1, .events = events, .places = {{0, {}}}});
   for (const NodeId writer : {kUser, kCapture}) {
+    if (writer == kCapture) node.fire("retry-due");
     node.fire(kLag);
     const ServiceCall call = node.sent<ServiceCall>().at(0).second;
     CHECK(call.origin.client == writer);
@@ -294,6 +296,33 @@ TEST_CASE("a deposit is copied as a deposit, and is never forced over a missing 
   }
   CHECK(std::ranges::count(run.records, kChangeBlocked.id(), &Record::name) == 1);
   CHECK(node.ctx.fields.at(kChangesOpen.id()) == 1);
+}
+
+TEST_CASE("keys are copied in parallel, and the changes of one key in order after a single lag") {
+  FakeRun run = nodes();
+  FakeNode node(run, kCapture, maker<ChangeCapture>({{"lag", "50ms"}}));
+  know_groups(node);
+  node.start();
+  node.receive(kShop, KeysCopied{0, 0});
+  const auto events = std::make_shared<const std::vector<StoredEvent>>(
+      std::vector<StoredEvent>{{.what = "put", .key = 7, .version = 1, .origin = {kUser, 1}},
+                               {.what = "put", .key = 7, .version = 2, .origin = {kUser, 2}},
+                               {.what = "put", .key = 8, .version = 1, .origin = {kUser, 3}}});
+  node.receive(kShop, Fetched{.from = 0, .next = 3, .end = 3, .events = events, .places = {{0, {}}, {1, {}}, {2, {}}}});
+  const Instant read = run.now;
+  const auto written = [&](std::int64_t operation, std::int64_t milliseconds) {
+    node.fire(kLag);
+    const ServiceCall call = node.sent<ServiceCall>().at(0).second;
+    CHECK(call.origin.operation == operation);
+    CHECK((run.now - read).nanoseconds() == milliseconds * 1'000'000);
+    return call.from;
+  };
+  const auto first = written(1, 50);
+  written(3, 50);
+  node.receive(kCart, ServiceAnswer{first, AnswerStatus::failed});
+  node.fire("retry-due");
+  node.receive(kCart, ServiceAnswer{written(1, 150), {AnswerStatus::ok, 0, 1}});
+  written(2, 150);
 }
 
 TEST_CASE("a change that came while the copy was made is written only where it is not in the copy") {
