@@ -179,7 +179,8 @@ TEST_CASE("calls: the throttle of an elected capture is that of its leader") {
     const Content content = run.reader.at(run.frame(milliseconds));
     std::vector<std::string> names;
     for (const char* name : {"capture-1", "capture-2"})
-      if (content.nodes[index(run.node(name))].state.text == "throttled") names.emplace_back(name);
+      if (card_text(name, content.nodes[index(run.node(name))]).find("waits for a standby") != std::string::npos)
+        names.emplace_back(name);
     return names;
   };
   const std::vector<std::string> before = throttled(2500), after = throttled(7000);
