@@ -370,7 +370,7 @@ class Caller {
   void log_refusal(const Context& ctx, Open& call, NodeId peer, Name reason) const;
   static void log_end(const Context& ctx, const Open& call, Try& one, std::optional<AttemptOutcome> outcome);
 
-  // caller.cpp: the life of a call.
+  // caller.cpp and caller_retries.cpp: the life of a call.
   void begin_call(Context& ctx, const CallRequest& request, std::uint64_t ticket);
   bool answer_from_cache(Context& ctx, const CallRequest& request, std::uint64_t ticket);
   // Sends it, once the proxy's limits let it through.

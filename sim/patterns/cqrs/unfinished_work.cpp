@@ -35,8 +35,10 @@ bool records_any(const NodeKind& kind, const CountedEvents& events) {
   return std::ranges::any_of(kind.events, [&](const DomainEvent& event) { return events.contains(event.id()); });
 }
 
-// An MQTT client only receives messages, so it has no work to finish.
-bool has_unfinished_work(const NodeKind& kind) { return effect_of(kind) != ConsumerRole::Effect::none; }
+// An MQTT client only receives messages, so it has no work to finish. A change capture has no single source.
+bool has_unfinished_work(const NodeKind& kind) {
+  return effect_of(kind) != ConsumerRole::Effect::none && kind.parameters->find("subscribes_to") != nullptr;
+}
 
 // The unfinished work of all consumers of a system.
 class UnfinishedWork {

@@ -7,6 +7,7 @@
 #include "parts/calls/policies.h"
 #include "parts/data/log_capture.h"
 #include "parts/data/store_copy.h"
+#include "parts/events/consumer_events.h"
 #include "parts/kit/node_kind.h"
 #include "parts/protocol/fence.h"
 #include "parts/protocol/timer_key.h"
@@ -79,7 +80,8 @@ const Parameters ChangeCapture::parameters{
 const std::vector<Field> ChangeCapture::fields{kChangesOpen, calls::kBreaker, calls::kProbesPermitted,
                                                calls::kProbesDone, calls::kProbesFailed};
 const std::vector<DomainEvent> ChangeCapture::events =
-    calls::events_with({kChangeCopied, kChangeSkipped, kChangeForced, kChangeBlocked, kBackfilled, kInSyncConfirmed, kLogPositionGone,
+    calls::events_with({consuming::kMessageBegun, consuming::kMessageDone, consuming::kWorkFailed, kChangeCopied,
+                        kChangeSkipped, kChangeForced, kChangeBlocked, kBackfilled, kInSyncConfirmed, kLogPositionGone,
                         kLogPositionReset, kBatchBackfilled, kBackfillThrottled});
 const std::vector<std::string_view> ChangeCapture::orders = calls::orders_with({});
 
