@@ -4,6 +4,7 @@
 
 #include "parts/kit/carried.h"
 #include "parts/kit/node_kind.h"
+#include "parts/kit/store_operations.h"
 
 namespace orrery {
 
@@ -57,6 +58,12 @@ std::vector<steps::Handler> short_forms_of_service(const ParameterValues& values
   handlers.reserve(choice.cases().size());
   for (const CallChoice::Case& one : choice.cases()) handlers.push_back(short_form_of(values, one));
   return handlers;
+}
+
+const steps::Handler* first_writing(const std::vector<steps::Handler>& handlers) {
+  const auto found = std::ranges::find_if(
+      handlers, [](const steps::Handler& handler) { return handler.has_data_call && !is_query(handler.name); });
+  return found == handlers.end() ? nullptr : &*found;
 }
 
 }  // namespace orrery

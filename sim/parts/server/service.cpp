@@ -159,11 +159,12 @@ std::uint32_t Service::add_request(NodeId from, const ServiceCall& call) {
   request.idempotency_key = call.idempotency_key;
   request.operation = call.operation;
   request.deadline = limit_after(call.from.arrived, call.deadline);
-  const Name handled = call.operation.what == kBulkInsert ? client_history::kPut : call.operation.what;
+  const bool is_for_store = call.operation.what == kBulkInsert || call.operation.what == kRaise;
+  const Name handled = is_for_store ? client_history::kPut : call.operation.what;
   request.handler = steps::find_handler(handlers_, handled);
+  if (request.handler == nullptr && is_for_store) request.handler = first_writing(handlers_);
   request.has_failed = request.handler == nullptr && !handlers_.empty() && !store_;
-  if (request.handler == nullptr)
-    request.handler = steps::find_handler(short_forms_, handled == kRaise ? client_history::kPut : handled);
+  if (request.handler == nullptr) request.handler = steps::find_handler(short_forms_, handled);
   return slot;
 }
 

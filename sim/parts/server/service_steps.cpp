@@ -7,6 +7,7 @@
 #include "parts/kit/store_operations.h"
 #include "parts/protocol/bulk_rows.h"
 #include "parts/protocol/fence.h"
+#include "parts/protocol/fence.h"
 #include "parts/protocol/service_events.h"
 #include "parts/server/call_plan.h"
 #include "parts/server/service.h"
@@ -51,9 +52,9 @@ bool Service::prepare_call(Context& ctx, std::uint64_t ticket, const steps::Step
   const std::int64_t key = made.operation.key;
   Operation& operation = made.operation = request.operation;
   made.deadline = time_until(request.deadline, ctx.clock());
-  // A bulk insert takes the path of a write to the store, without that write's other calls.
-  if (operation.what == kBulkInsert) {
-    made.size += inserted_bytes(operation);
+  // A bulk insert or a fence takes the path of a write to the store, without that write's other calls.
+  if (operation.what == kBulkInsert || operation.what == kRaise) {
+    if (operation.what == kBulkInsert) made.size += inserted_bytes(operation);
     return !store_ && !step.publishes && !is_query(step.operation) &&
            (step.holds_data || !request.handler->has_data_call);
   }
