@@ -33,6 +33,7 @@ class WorldContext final : public ContextWithHolds, public ExternalService {
   RandomStream& random(Name purpose) override;
   Storage& storage() override;
   LogHolds& holds() override { return world_; }
+  std::int64_t& feed_mark(NodeId node) override { return world_.feed_marks_[node]; }
   WorkId start(Work work, double amount) override;
   double service_slowness() const override;
   double outage() const override;

@@ -297,6 +297,7 @@ class WorldImpl final : public World,
 
   RunInfo info_;
   NameTable names_;
+  std::map<NodeId, std::int64_t> feed_marks_;
   PayloadPool payloads_;  // before all that holds a message
   WorldConfig config_;
   std::unique_ptr<Platform> platform_;

@@ -59,6 +59,8 @@ class LogHolds {
 class ContextWithHolds : public Context {
  public:
   virtual LogHolds& holds() = 0;
+  // The one number of a node that outlives its disk (parts/data/feed_numbers.h).
+  virtual std::int64_t& feed_mark(NodeId node) = 0;
 };
 
 // nullptr outside the engine.

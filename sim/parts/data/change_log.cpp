@@ -10,6 +10,12 @@
 
 namespace orrery {
 
+namespace {
+constexpr Name kFeedHole{"feed-hole"};
+
+bool is_change(const StoredEvent& event) { return event.what != kFeedBarrier && event.what != kFeedHole; }
+}  // namespace
+
 std::vector<NodeId> followers_of(const SystemGraph& system, const GroupSpec* store) {
   if (store == nullptr) return {};
   const auto captures = [&](const GroupSpec& group) {
@@ -63,8 +69,13 @@ void ChangeLog::append_barrier(Barrier barrier) {
   append({.what = kFeedBarrier, .body = StoredValue::of(std::move(barrier))});
 }
 
+void ChangeLog::skip_to(std::int64_t position) {
+  while (size() < position) append({.what = kFeedHole});
+}
+
 void ChangeLog::read(std::int64_t from, std::int64_t count, Feed::Page& page) const {
   const auto add = [&](std::int64_t position) {
+    if (at(position).what == kFeedHole) return;
     page.events.push_back(at(position));
     page.places.push_back({position, {}});
   };
@@ -74,7 +85,7 @@ void ChangeLog::read(std::int64_t from, std::int64_t count, Feed::Page& page) co
 
 void ChangeFeed::commit_to(Context& ctx, std::int64_t end) {
   for (std::int64_t position = feed_.end(); position < end; ++position)
-    if (const StoredEvent& event = log_.at(position); event.what != kFeedBarrier)
+    if (const StoredEvent& event = log_.at(position); is_change(event))
       ctx.record(store::kCommitted, event.origin.client, event.origin.operation, event.key, event.version);
   feed_.grow_to(ctx, end);
 }
@@ -82,7 +93,7 @@ void ChangeFeed::commit_to(Context& ctx, std::int64_t end) {
 void ChangeFeed::audit(Audit& audit) const {
   if (!audit.wants_events()) return;
   for (std::int64_t position = 0; position < log_.size(); ++position)
-    audit.offers(Audit::kOwnPartition, position, log_.at(position));
+    if (is_change(log_.at(position))) audit.offers(Audit::kOwnPartition, position, log_.at(position));
 }
 
 }  // namespace orrery

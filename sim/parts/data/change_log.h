@@ -41,6 +41,8 @@ class ChangeLog {
   void append(const StoredEvent& event);
   // Does nothing for an empty barrier.
   void append_barrier(Barrier barrier);
+  // Adds holes until the next event has at least this position (feed_numbers.h).
+  void skip_to(std::int64_t position);
   // The page begins with the latest barrier before `from`: a reader that resumes there may not have satisfied it.
   void read(std::int64_t from, std::int64_t count, Feed::Page& page) const;
 

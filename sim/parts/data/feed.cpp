@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/core/check.h"
+#include "parts/data/feed_numbers.h"
 
 namespace orrery {
 
@@ -14,6 +15,7 @@ constexpr Duration kFirstFetchBackoff = Duration::milliseconds(10);
 
 void Feed::grow_to(Context& ctx, std::int64_t end, std::int64_t settled) {
   ORRERY_CHECK(end >= end_ && settled >= settled_, "a feed that only grows");
+  if (end > end_) mark_feed_end(ctx, end);
   end_ = end;
   settled_ = settled;
   std::erase_if(waiting_, [&](const Waiting& waiting) {

@@ -5,6 +5,7 @@
 
 #include "base/core/log_compaction.h"
 #include "parts/data/change_log.h"
+#include "parts/data/feed_numbers.h"
 #include "parts/data/journal.h"
 #include "parts/data/log_capture.h"
 #include "parts/protocol/bulk_rows.h"
@@ -37,6 +38,7 @@ void Store::recall(Context& ctx) {
     if (kept.place.position >= first_position_) place(kept.place, entry);
     ++events;
   }
+  while (next_position() < first_unused_position(ctx)) take_position(ctx);
   // What was under way at the crash is no more.
   std::replace(places_.begin(), places_.end(), kOpen, kHole);
   if (recalled_ > 0) ctx.record(kRecalled, kNoNode, events);

@@ -155,7 +155,7 @@ class FeedSource final : public EventReader {
     batch.next = next;
     batch.end = partition.reader.end();
     std::vector<StoredEvent> events;
-    for (std::size_t i = std::exchange(partition.held_from, end % all.size()); i < end; ++i) {
+    for (std::size_t i = std::exchange(partition.held_from, end < all.size() ? end : 0); i < end; ++i) {
       if (all[i].what == kFeedBarrier) continue;
       events.push_back(all[i]);
       batch.places.push_back(held.places[i]);

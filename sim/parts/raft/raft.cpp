@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/core/check.h"
+#include "parts/data/feed_numbers.h"
 #include "parts/data/machines.h"
 #include "parts/protocol/service_events.h"
 #include "parts/protocol/store_events.h"
@@ -233,7 +234,9 @@ void Raft::become_leader(Context& ctx) {
   if (const Duration time = settings_.activation_time.sample_duration(ctx.random(kActivation)); time > Duration())
     activation_timer_ = ctx.set_timer(kActivation, time);
   begin_lease_round(ctx);
-  append(ctx, std::make_shared<const Entry>(Entry::no_op(term())));
+  Entry first = Entry::no_op(term());
+  if (changes_) first.operation.value = first_unused_position(ctx, servers(ctx));
+  append(ctx, std::make_shared<const Entry>(std::move(first)));
   replicate(ctx);
   ctx.reset_timer(heartbeat_timer_, kHeartbeat, settings_.heartbeat);
   if (settings_.check_quorum) restart_quorum_timer(ctx);

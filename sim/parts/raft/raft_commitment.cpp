@@ -57,6 +57,8 @@ void Raft::apply_committed(Context& ctx) {
 // Dissertation, section 6.3: a request takes effect once, wherever in the log it stands again.
 void Raft::apply(Context& ctx, LogIndex index, const Entry& entry) {
   if (entry.kind != Entry::Kind::command) {
+    // The leader has put the first unused position of the feed here, so that all replicas skip the same ones.
+    if (changes_ && entry.kind == Entry::Kind::no_op) changes_->log().skip_to(entry.operation.value);
     apply_internal(ctx, entry);
     ctx.record(kEntryApplied, kNoNode, index, 0, machine().running_digest());
     return;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "parts/data/feed_numbers.h"
 #include "parts/data/journal.h"
 #include "parts/events/aggregate.h"
 #include "parts/events/consumer_events.h"
@@ -22,7 +23,7 @@ using namespace event_sourcing;
 namespace {
 
 constexpr Name kLogCell{"stream-events"}, kSnapshotCell{"snapshots"}, kCutCell{"stream-cuts"};
-constexpr Name kFencesCell{"fences"}, kImportedCell{"imported-rows"};
+constexpr Name kFencesCell{"fences"}, kImportedCell{"imported-rows"}, kNumbersCell{"event-numbers"};
 constexpr Bytes kCutSize = 24;
 
 struct KeptSnapshot {
@@ -70,10 +71,11 @@ EventStore::EventStore(const ParameterValues& values)
     : values_(values),
       read_time_(values.duration("read_time")),
       keeps_history_(values.word("history") == "kept"),
-      number_step_(values.integer("number_step")),
+      numbers_(values.integer("number_step")),
       feed_([this](Context&, std::int64_t from, std::int64_t count, Feed::Page& page) {
         for (std::int64_t number = from; number < from + count; ++number) {
-          const StoredEvent* event = number % number_step_ == 0 ? log_.at(number / number_step_) : nullptr;
+          const std::optional<std::int64_t> position = numbers_.position_of(number);
+          const StoredEvent* event = position ? log_.at(*position) : nullptr;
           if (event == nullptr) continue;  // a number that is not used, or an event that was removed
           page.events.push_back(*event);
           page.places.push_back({number, {}});
@@ -103,7 +105,10 @@ void EventStore::on_restart(Context& ctx) {
     carry_out(ctx, disk.entry<Cut>(kCutCell, n));
   outbox_.recall(ctx);
   if (const auto* fences = disk.read<decltype(fences_)>(kFencesCell)) fences_ = *fences;
-  feed_.grow_to(ctx, feed_end(syncing_to_ = log_.end()));
+  if (const auto* numbers = disk.read<EventNumbers>(kNumbersCell)) numbers_ = *numbers;
+  if (numbers_.resume(log_.end(), first_unused_position(ctx))) disk.write(kNumbersCell, numbers_, kCutSize);
+  shown_to_ = syncing_to_ = log_.end();
+  feed_.grow_to(ctx, numbers_.feed_end(shown_to_));
   ctx.expose(kLogEnd, log_.end());
 }
 
@@ -234,7 +239,7 @@ void EventStore::on_raise(Context& ctx, NodeId from, const RaiseFence& raise) {
   epoch = std::max(epoch, raise.fence.epoch);
   ctx.storage().write(kFencesCell, fences_, kMessageSize);
   disk_.wrote();
-  answer_when_durable(ctx, from, {raise.ticket, {.version = epoch, .position = feed_end(log_.end())}});
+  answer_when_durable(ctx, from, {raise.ticket, {.version = epoch, .position = numbers_.feed_end(log_.end())}});
 }
 
 void EventStore::on_import(Context& ctx, NodeId from, const ImportRows& rows) {
@@ -376,7 +381,8 @@ void EventStore::carry_out(Context& ctx, const Cut& cut) {
 }
 
 void EventStore::show_up_to(Context& ctx, std::int64_t position) {
-  feed_.grow_to(ctx, feed_end(position));
+  shown_to_ = position;
+  feed_.grow_to(ctx, numbers_.feed_end(position));
   for (auto& [id, subscription] : subscriptions_) subscription.go_on(ctx, log_, position);
   answer_what_is_handled(ctx);
 }
@@ -403,8 +409,8 @@ bool EventStore::audit(Context&, Audit& audit) {
   outbox_.audit(audit);
   for (std::int64_t position = 0; position < log_.end(); ++position)
     if (const StoredEvent* event = log_.at(position))
-      audit.offers(Audit::kOwnPartition, position * number_step_, *event);
-  for (const auto& [id, subscription] : subscriptions_) subscription.audit(audit, log_, number_step_);
+      audit.offers(Audit::kOwnPartition, numbers_.number_of(position), *event);
+  for (const auto& [id, subscription] : subscriptions_) subscription.audit(audit, log_, numbers_);
   return true;
 }
 

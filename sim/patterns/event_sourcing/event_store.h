@@ -91,9 +91,7 @@ class EventStore : public Node {
   // Everything before `position` is on the disk.
   void show_up_to(Context& ctx, std::int64_t position);
   // The position after the last event that readers may see.
-  std::int64_t end() const { return (feed_.end() + number_step_ - 1) / number_step_; }
-  // The end of the feed that has the events before `position`.
-  std::int64_t feed_end(std::int64_t position) const { return position == 0 ? 0 : (position - 1) * number_step_ + 1; }
+  std::int64_t end() const { return shown_to_; }
   void answer_append(Context& ctx, NodeId to, const event_sourcing::EventsAppended& answer, bool waits_for_handlers);
   void answer_what_is_handled(Context& ctx);
   void go_on(Context& ctx, event_sourcing::Subscription& subscription);
@@ -105,12 +103,13 @@ class EventStore : public Node {
   const ParameterValues values_;
   const Duration read_time_;
   const bool keeps_history_;
-  const std::int64_t number_step_;  // from one event to the next, for those who follow by position
+  event_sourcing::EventNumbers numbers_;
   EventLog log_;
   std::map<std::int64_t, std::shared_ptr<const Aggregate::Snapshot>> snapshots_;  // by stream: the newest
   std::map<std::int64_t, std::int64_t> fences_;  // the latest epoch of each
   SyncedDisk disk_;
   std::int64_t syncing_to_ = 0;  // the position up to which the sync under way covers the log
+  std::int64_t shown_to_ = 0;
   std::deque<Unsynced> unsynced_;
   std::deque<Load> loads_;  // the first is being read
   TimerId reading_;

@@ -247,8 +247,8 @@ void Subscription::checkpoint_if_due(Context& ctx) {
   if (checkpoint_due_ == TimerId{}) checkpoint_due_ = ctx.set_timer(kCheckpointDue, wait);
 }
 
-void Subscription::audit(Audit& audit, const EventLog& log, std::int64_t step) const {
-  audit.resumes(group_, 0, next_ * step, {});
+void Subscription::audit(Audit& audit, const EventLog& log, const EventNumbers& numbers) const {
+  audit.resumes(group_, 0, numbers.number_of(next_), {});
   for (const std::int64_t position : delivery_.backlog_positions())
     if (const StoredEvent* event = log.at(position)) audit.offers_to(group_, *event);
   for (const Parked& parked : parked_)

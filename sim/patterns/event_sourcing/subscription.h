@@ -14,6 +14,7 @@
 #include "parts/data/delivery.h"
 #include "parts/data/journal.h"
 #include "patterns/event_sourcing/event_log.h"
+#include "patterns/event_sourcing/event_numbers.h"
 #include "patterns/event_sourcing/event_messages.h"
 
 namespace orrery::event_sourcing {
@@ -54,7 +55,7 @@ class Subscription {
     if (handled_to() > written_to_) write(ctx);
   }
   // The store numbers its events `step` apart.
-  void audit(Audit& audit, const EventLog& log, std::int64_t step) const;
+  void audit(Audit& audit, const EventLog& log, const EventNumbers& numbers) const;
   // The events before `end` that are neither done nor parked.
   std::int64_t backlog(std::int64_t end) const { return delivery_.backlog() + std::max<std::int64_t>(0, end - next_); }
   bool has_parked() const { return !parked_.empty(); }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "parts/calls/reasons.h"
+#include "parts/data/feed_numbers.h"
 #include "parts/data/journal.h"
 #include "parts/data/machines.h"
 #include "parts/kit/store_operations.h"
@@ -72,6 +73,11 @@ void ShardServer::on_restart(Context& ctx) {
     const Written& written = storage.entry<Written>(kLog, from);
     data_.take_in(written);
     if (changes_) add_to_feed(written);
+  }
+  if (const std::int64_t unused = first_unused_position(ctx); changes_ && changes_->log().size() < unused) {
+    changes_->commit_to(ctx, changes_->log().size());
+    changes_->log().skip_to(unused);
+    fold_log(storage);
   }
   // The disk may have kept writes whose sync had not completed.
   if (changes_) changes_->commit_to(ctx, changes_->log().size());
@@ -387,18 +393,21 @@ void ShardServer::keep(Context& ctx, const Written& written, Bytes size) {
   storage.append(kLog, written, size);
   on_kept(ctx, written, size);
   if (changes_) add_to_feed(written);
-  if (const std::size_t length = storage.length(kLog); length - storage.first(kLog) > kLogMax) {
-    Kept snapshot{data_.part(), length};
-    if (changes_) {
-      snapshot.changes = changes_->log();
-      snapshot.committed = changes_->feed().end();
-    }
-    storage.write(kSnapshot, std::move(snapshot), kShardRowSize);
-    storage.discard(kLog, length);
-  }
+  if (storage.length(kLog) - storage.first(kLog) > kLogMax) fold_log(storage);
   disk_.wrote();
   if (changes_) feed_ends_.emplace_back(disk_.latest(), changes_->log().size());
   begin_sync(ctx);
+}
+
+void ShardServer::fold_log(Storage& storage) {
+  const std::size_t length = storage.length(kLog);
+  Kept snapshot{data_.part(), length};
+  if (changes_) {
+    snapshot.changes = changes_->log();
+    snapshot.committed = changes_->feed().end();
+  }
+  storage.write(kSnapshot, std::move(snapshot), kShardRowSize);
+  storage.discard(kLog, length);
 }
 
 std::int64_t ShardServer::log_length(Context& ctx) const {

@@ -120,6 +120,7 @@ class ShardServer : public Node {
 
   void open_feed(const Context& ctx);
   void add_to_feed(const Written& written);
+  void fold_log(Storage& storage);
   void ask_for_map(Context& ctx);
   void tell_sizes(Context& ctx);
   std::int64_t middle_of(Range range) const;
