@@ -63,7 +63,7 @@ NodeKind for_other_sources(NodeKind kind, std::string_view own_broker) {
   kind.make = [](const ParameterValues& values) { return std::make_unique<Consumer>(values, make_reader_inbox); };
   kind.make_checkers = [](const CheckedGroup& group) {
     std::vector<std::unique_ptr<Checker>> checkers;
-    if (!starts_at_latest(*group.values)) checkers.push_back(std::make_unique<ChangesArrive>(group));
+    checkers.push_back(std::make_unique<ChangesArrive>(group));
     return checkers;
   };
   kind.contradiction = Consumer::contradiction;

@@ -8,6 +8,9 @@
 
 #include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
+#include "parts/events/failure_policy.h"
+#include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/handout_events.h"
 
 namespace orrery {
 
@@ -28,6 +31,19 @@ bool loses_at_crashes(const EventPath& path, const CheckedGroup& consumer) {
                              [](const GroupSpec* group) { return !as_source(*group).is_atomic(group->values); });
 }
 
+bool can_fail_at_events(const ParameterValues& values) {
+  const GroupSpec& group = spec_of(values);
+  return !group.handlers.empty() || !values.calls().empty() || values.has(FailurePolicy::kPoisonKey.path) ||
+         (values.has(FailurePolicy::kPoisonRate.path) && values.number(FailurePolicy::kPoisonRate.path) > 0);
+}
+
+std::string at_most_once_reason(const CheckedGroup& group) {
+  for (const Risk& risk : group.kind->risks)
+    if (risk.is_at_most_once && group.values->has(risk.setting) && group.values->text(risk.setting) == risk.value)
+      return fmt::format("{} {} ({}: {})", group.name, risk.text, risk.setting, risk.value);
+  return {};
+}
+
 std::string producer_names(const EventPath& path) {
   std::vector<std::string_view> names;
   for (const GroupSpec* group : path.stores) names.push_back(group->name);
@@ -46,6 +62,8 @@ ChangesArrive::ChangesArrive(const CheckedGroup& group)
       reads_log_(path_.topics.empty() && effect_ != ConsumerRole::Effect::relay &&
                  !shares_work(*group.kind, *group.values)),
       loses_at_crashes_(loses_at_crashes(path_, group)),
+      can_fail_(effect_ == ConsumerRole::Effect::calls && can_fail_at_events(*group.values)),
+      unpromised_(effect_ == ConsumerRole::Effect::calls ? at_most_once_reason(group) : ""),
       deployed_(Instant::start() +
                 (effect_ == ConsumerRole::Effect::calls ? group.values->duration("begins_at") : Duration())),
       instances_(group.nodes),
@@ -60,7 +78,7 @@ std::string ChangesArrive::name() const {
 
 std::string ChangesArrive::claim() const {
   if (effect_ == ConsumerRole::Effect::calls)
-    return "Every committed change is eventually processed, parked or skipped by the event handler";
+    return "Every committed change is eventually processed, dead-lettered, parked or skipped by its consumer";
   return effect_ == ConsumerRole::Effect::relay ? "Every committed change is eventually published to the topic"
                                                 : "Every committed change is eventually applied to the read model";
 }
@@ -75,14 +93,23 @@ void ChangesArrive::on_batch(const RecordBatch& batch) {
       continue;
     }
     latest_ = record;
-    std::optional<Instant>& behind_since = behind_since_[*instance];
-    if (record.kind == RecordKind::restarted) behind_since.reset();
-    if (record.kind == RecordKind::state && record.name == kBehind.name.id())
-      behind_since = record.a > 0 ? std::optional(behind_since.value_or(record.time)) : std::nullopt;
+    follow_work(record, *instance);
     has_met_poison_ = has_met_poison_ ||
                       (is_event && record.name == consuming::kWorkFailed.id() && effect_ == ConsumerRole::Effect::view);
     is_stuck_ = is_stuck_ || has_met_poison_ || (is_event && record.name == kPositionGone.id());
   }
+}
+
+void ChangesArrive::follow_work(const Record& record, std::size_t instance) {
+  if (!is_traffic(record.kind)) active_ = record.time;
+  open_calls_ += record.kind == RecordKind::invoked ? 1 : ends_operation(record.kind) ? -1 : 0;
+  std::optional<Instant>& behind_since = behind_since_[instance];
+  if (record.kind == RecordKind::restarted) behind_since.reset();
+  if (record.kind != RecordKind::state) return;
+  const bool is_backlog = record.name == kBehind.name.id() || record.name == pubsub::kLag.name.id();
+  knows_backlog_ = knows_backlog_ || is_backlog;
+  if (is_backlog || record.name == pubsub::kHeld.name.id())
+    behind_since = record.a > 0 ? std::optional(behind_since.value_or(record.time)) : std::nullopt;
 }
 
 // What a store has lost or never had is no committed change.
@@ -99,6 +126,10 @@ std::string ChangesArrive::changes_text(std::int64_t count) const {
 }
 
 bool ChangesArrive::is_catching_up() const {
+  // A failed event may be waiting at the source, until the consumer has been idle for longer than a backoff.
+  if (can_fail_ && !knows_backlog_ &&
+      (open_calls_ > 0 || latest_.time - active_ <= health_.patience() + health_.backoff()))
+    return true;
   return std::ranges::any_of(
       behind_since_, [&](const std::optional<Instant>& since) { return since && latest_.time - *since > kLongBehind; });
 }

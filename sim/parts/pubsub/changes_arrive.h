@@ -1,5 +1,5 @@
 // The invariants all-projected, all-relayed and all-handled: every committed change reaches the read model, the relay's
-// topic or the event handler. The ledger says which changes are missing.
+// topic or the consumer. The ledger says which changes are missing.
 //
 // In every run, a missing change is
 //   a violation  if a later change overtook it on an ordered route, if the consumer is stuck for good, or if nothing as
@@ -21,10 +21,12 @@ namespace orrery {
 
 class ChangesArrive final : public DataChecker {
  public:
-  // The group is of read models, relays, or event handlers whose source is not an event store.
+  // The group is of read models, relays, consumers, subscribers or event handlers.
   explicit ChangesArrive(const CheckedGroup& group);
 
   const std::string& group() const { return group_; }
+  // Why the group's settings do not promise the invariant; empty if they do.
+  const std::string& unpromised() const { return unpromised_; }
   std::string name() const override;
   std::string claim() const override;
   std::string counts() const override { return "every committed change that has arrived or is lost"; }
@@ -37,6 +39,7 @@ class ChangesArrive final : public DataChecker {
  private:
   bool concerns(const DataIncident& loss) const;
   std::string changes_text(std::int64_t count) const;
+  void follow_work(const Record& record, std::size_t instance);
   bool is_catching_up() const;
 
   const std::string group_;
@@ -46,11 +49,16 @@ class ChangesArrive final : public DataChecker {
   const bool reads_log_;  // of a store, all of it and in order
   // The settings give up delivery across crashes. view-matches-source reports that loss while the faults go on.
   const bool loses_at_crashes_;
+  const bool can_fail_;  // at an event, without a fault on the path
+  const std::string unpromised_;
   const Instant deployed_;  // nothing is expected earlier
   CheckedNodes instances_;
   PathHealth health_;
   Record latest_ = {};                                // of the instances; at the end, with the time of the end
   std::vector<std::optional<Instant>> behind_since_;  // by instance
+  Instant active_;                                    // the time of the instances' latest Record
+  std::int64_t open_calls_ = 0;
+  bool knows_backlog_ = false;  // otherwise the source keeps it, with the events that wait for a redelivery
   bool has_met_poison_ = false;
   bool is_stuck_ = false;        // for good
   bool is_relay_stuck_ = false;  // one upstream; all-relayed reports that

@@ -64,7 +64,8 @@ PathHealth::PathHealth(const EventPath& path, const ParameterValues& consumer, c
 
 void PathHealth::add_delays(const ParameterValues& values) {
   for (const std::string_view path : {"poll", "linger", "feed.delay", "initial_delay", "service_time", "disk.sync",
-                                      "election_timeout", "projection.service_time", "failover.after"})
+                                      "election_timeout", "projection.service_time", "failover.after",
+                                      "poison_time"})
     delay_ += length_of(values, path);
   if (values.has("election")) delay_ += values.duration("election.lease_duration");
 }
@@ -74,8 +75,10 @@ void PathHealth::add_timeouts(const ParameterValues& values) {
     const std::string_view path = parameter.path;
     // A producer retries throughout its delivery timeout.
     if (path == "delivery_timeout") continue;
-    if (path.ends_with("timeout") || path.ends_with("deadline") || path == "session" || path == "lock")
+    if (path.ends_with("timeout") || path.ends_with("deadline") || path == "session" || path == "lock" ||
+        path == "extension_min")
       timeout_ = std::max(timeout_, length_of(values, path));
+    if (path.ends_with("retry_backoff")) backoff_ = std::max(backoff_, length_of(values, path));
   }
 }
 
@@ -151,7 +154,7 @@ PathHealth::State PathHealth::state(Instant now) const {
   if (!was_disturbed_) return State::healthy;
   const Duration calm = now - calm_since_;
   if (calm < patience() + failover_) return State::disturbed;
-  return calm < patience() + failover_ + timeout_ ? State::recovering : State::healthy;
+  return calm < patience() + failover_ + timeout_ + backoff_ ? State::recovering : State::healthy;
 }
 
 }  // namespace orrery

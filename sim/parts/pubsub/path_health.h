@@ -32,6 +32,8 @@ class PathHealth {
 
   // The longest that a change rests on a healthy path.
   Duration patience() const { return delay_ + longest_ + longest_; }
+  // The longest pause before a failed event is delivered again.
+  Duration backoff() const { return backoff_; }
   State state(Instant now) const;
   // A read-committed reader waits at an open transaction, so what was stored from this time on may be held back.
   Instant held_back_since(Instant now) const;
@@ -47,6 +49,7 @@ class PathHealth {
   Duration delay_ = Duration::seconds(1);                    // plus the configured intervals and delays
   Duration failover_;                                        // allowed for elections and reconnects after a fault
   Duration timeout_;                                         // the longest that is configured
+  Duration backoff_;                                         // the longest that is configured
   Duration longest_;                                         // latency of a change that met no fault
   std::multimap<NameId, Instant> faults_;                    // in force, with their start
   std::set<NodeId> down_;                                    // or paused, or not started yet

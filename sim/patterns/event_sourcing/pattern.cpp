@@ -53,9 +53,7 @@ std::vector<std::unique_ptr<Checker>> checkers_of_event_handlers(const CheckedGr
                       : values.duration("begins_at") > Duration() ? Start::deployed_later
                                                                   : Start::with_the_run;
   checkers.push_back(std::make_unique<EffectsOnce>(tied(group, "subscribes_to"), group.nodes, start));
-  const GroupSpec* source = event_source(values);
-  if (!is_latest && (source == nullptr || !has_event_log(*source->kind)))
-    checkers.push_back(std::make_unique<ChangesArrive>(group));
+  checkers.push_back(std::make_unique<ChangesArrive>(group));
   if (ConservedMoney::needs_history(values))
     checkers.push_back(std::make_unique<ConservedMoney>(group.nodes, ConservedMoney::parties_in(system_of(values))));
   return checkers;

@@ -51,7 +51,6 @@ void DeliveryPromise::on_start(const RunInfo& info) {
 
 void DeliveryPromise::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
-    if (is_traffic(record.kind)) continue;
     account_.on_record(record);
     if (promise_ != Promise::at_most_once && record.kind == RecordKind::event && record.name == kPartitionTaken.id() &&
         consumers_.position(record.node))

@@ -29,6 +29,7 @@ class DeliveryPromise final : public Checker {
   std::string counts() const override;
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
+  bool reads_traffic() const override { return false; }
 
  private:
   void on_taken(const Record& taken);
@@ -53,6 +54,7 @@ class PartitionOrder final : public Checker {
   std::string counts() const override { return "messages processed for the first time"; }
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
+  bool reads_traffic() const override { return false; }
 
  private:
   static constexpr std::size_t kNoReuse = std::numeric_limits<std::size_t>::max();
@@ -83,6 +85,7 @@ class OneOwner final : public Checker {
   std::string counts() const override { return "partition assignments"; }
   void on_start(const RunInfo& info) override { consumers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
+  bool reads_traffic() const override { return false; }
 
  private:
   CheckedNodes consumers_;
@@ -107,6 +110,7 @@ class CommittedReads final : public Checker {
   std::string counts() const override { return "transactional messages processed"; }
   void on_start(const RunInfo& info) override { consumers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
+  bool reads_traffic() const override { return false; }
 
  private:
   struct Transaction {  // of one producer in one partition
@@ -138,6 +142,7 @@ class DeliveryLimits final : public Checker {
   std::string counts() const override { return "deliveries"; }
   void on_start(const RunInfo& info) override { subscribers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
+  bool reads_traffic() const override { return false; }
 
  private:
   enum class State : std::uint8_t { free, out, acknowledged, confirmed };
@@ -172,6 +177,7 @@ class NoSkippedMessages final : public Checker {
   std::string counts() const override { return "first deliveries"; }
   void on_start(const RunInfo& info) override { subscribers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
+  bool reads_traffic() const override { return false; }
 
  private:
   struct Subscription {
@@ -205,6 +211,7 @@ class KeyOrder final : public Checker {
   }
   void on_start(const RunInfo& info) override { subscribers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
+  bool reads_traffic() const override { return false; }
 
  private:
   enum class State : std::uint8_t { waiting, out, settled, put_aside };

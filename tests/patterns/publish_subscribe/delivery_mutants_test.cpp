@@ -311,7 +311,8 @@ TEST_CASE("what is put aside or was deleted breaks no promise of a consumer, whe
   for (const std::string from : {"earliest", "latest"}) {
     const std::string text = with(kShortMemory, "FROM", from);
     // The messages that retention deletes are lost, but not through the consumer.
-    CHECK(broken<ConsumerWith<GroupInbox>>("biller", text, true) == std::vector<std::string>{"no-lost-writes"});
+    CHECK(broken<ConsumerWith<GroupInbox>>("biller", text, true) ==
+          std::vector<std::string>{"all-handled", "no-lost-writes"});
     CHECK(is_caught<ConsumerWith<CommitsTheOtherWay>>("at-least-once-delivery", "biller", text));
   }
 }
@@ -342,7 +343,8 @@ TEST_CASE("a topic that hands out too many messages, or one that was acknowledge
   CHECK(broken_by<HandoutTopic>("orders").empty());
   CHECK(broken_by<KnowsNoLimit>("orders") == std::vector<std::string>{"delivery-limits"});
   CHECK(broken_by<ForgetsAcknowledgements>("orders") == std::vector<std::string>{"delivery-limits"});
-  CHECK(broken_by<PassesSomeBy>("orders") == std::vector<std::string>{"no-skipped-messages", "no-lost-writes"});
+  CHECK(broken_by<PassesSomeBy>("orders") ==
+        std::vector<std::string>{"all-handled", "no-skipped-messages", "no-lost-writes"});
 }
 
 TEST_CASE("the right broker and consumer pass the checkers that the mutants fail, whichever way they commit") {

@@ -5,6 +5,7 @@
 #include "parts/events/consumer_events.h"
 #include "parts/events/topic_links.h"
 #include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/changes_arrive.h"
 #include "parts/pubsub/handout_events.h"
 #include "patterns/publish_subscribe/cloud_pubsub/lease_inbox.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
@@ -150,6 +151,7 @@ std::string subscriber_misfit(const GroupSpec& group) {
 
 std::vector<std::unique_ptr<Checker>> subscriber_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
+  checkers.push_back(std::make_unique<ChangesArrive>(group));
   const bool has_own = group.values->word("subscription") == "own";
   const bool is_pushed = group.values->word("delivery") == "push";
   const std::vector<NodeId> nodes = subscribed_nodes(group);

@@ -6,6 +6,7 @@
 #include "parts/events/consumer_events.h"
 #include "parts/events/topic_links.h"
 #include "parts/pubsub/broker_events.h"
+#include "parts/pubsub/changes_arrive.h"
 #include "parts/pubsub/handout_events.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/followed_products.h"
@@ -130,6 +131,7 @@ std::vector<std::unique_ptr<Checker>> consumer_checkers(const CheckedGroup& grou
   checkers.push_back(std::make_unique<OneOwner>(group.nodes));
   if (group.values->word("isolation") == "read-committed")
     checkers.push_back(std::make_unique<CommittedReads>(group.nodes, subscribed_nodes(group)));
+  checkers.push_back(std::make_unique<ChangesArrive>(group));
   return checkers;
 }
 
