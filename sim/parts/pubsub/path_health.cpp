@@ -15,6 +15,7 @@ namespace {
 
 constexpr Duration kFailover = Duration::seconds(5);
 constexpr Duration kAdapterTimeout = Duration::seconds(30);  // the longest that a broker's client uses by default
+constexpr Duration kUntilRestart = Duration::seconds(1'000'000'000);
 
 // A duration, the upper end of a range, or the mean of a distribution; zero for another type or an unset value.
 Duration length_of(const ParameterValues& values, std::string_view path) {
@@ -60,6 +61,8 @@ PathHealth::PathHealth(const EventPath& path, const ParameterValues& consumer, c
     for (const Link& link : broker->links) nodes_.insert(link.to->nodes.begin(), link.to->nodes.end());
   }
   down_ = nodes_;
+  timeout_ += backoff_;
+  if (consumer.has("on_failure") && consumer.word("on_failure") == "block") backoff_ = kUntilRestart;
 }
 
 void PathHealth::add_delays(const ParameterValues& values) {
@@ -111,6 +114,8 @@ void PathHealth::follow_event(const Record& event) {
     if (nodes_.contains(event.node)) blocking_.insert(event.node);
   } else if (event.name == pubsub::kAlarmEnded.id()) {
     if (blocking_.erase(event.node) > 0) disturb_until(event.time);
+  } else if (event.name == pubsub::kPushPaused.id()) {
+    if (nodes_.contains(event.peer)) disturb_until(event.time + Duration::milliseconds(event.a));
   } else if (event.name == pubsub::kTransactionReached.id()) {
     if (nodes_.contains(event.node)) open_.try_emplace({event.peer, event.a}, event.time);
   } else if (event.name == pubsub::kTransactionMarked.id()) {
@@ -154,7 +159,7 @@ PathHealth::State PathHealth::state(Instant now) const {
   if (!was_disturbed_) return State::healthy;
   const Duration calm = now - calm_since_;
   if (calm < patience() + failover_) return State::disturbed;
-  return calm < patience() + failover_ + timeout_ + backoff_ ? State::recovering : State::healthy;
+  return calm < patience() + failover_ + timeout_ ? State::recovering : State::healthy;
 }
 
 }  // namespace orrery
