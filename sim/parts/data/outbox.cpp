@@ -4,12 +4,15 @@
 #include <utility>
 
 #include "parts/data/journal.h"
+#include "parts/protocol/fence.h"
 
 namespace orrery {
 
 namespace {
 constexpr Name kSent{"outbox-sent"};
 constexpr std::int64_t kReadAtOnce = 100;
+
+bool is_for_relays(const StoredEvent& event) { return event.what != kRaise; }
 }  // namespace
 
 void Outbox::recall(Context& ctx) {
@@ -36,7 +39,7 @@ void Outbox::on_take(Context& ctx, NodeId relay, const TakeUnsent& take) {
     for (std::size_t i = 0; i < page.events.size() && !is_full(); ++i) {
       const std::int64_t position = page.places[i].position;
       const bool is_free = !sent_.further.contains(position) && !locks_.contains(position);
-      if (!is_free || !take.keys.has(page.events[i].key)) continue;
+      if (!is_free || !is_for_relays(page.events[i]) || !take.keys.has(page.events[i].key)) continue;
       unsent.events.push_back(page.events[i]);
       unsent.positions.push_back(position);
       if (take.lock > Duration()) locks_[position] = {relay, ctx.clock() + take.lock};
@@ -53,7 +56,7 @@ void Outbox::mark_sent(Context& ctx, const std::vector<std::int64_t>& positions)
   const auto is_hole = [&] {
     Feed::Page page;
     feed_.read(ctx, sent_.to, 1, page);
-    return page.events.empty();
+    return std::ranges::none_of(page.events, is_for_relays);
   };
   while (sent_.to < feed_.settled() && (sent_.further.erase(sent_.to) > 0 || is_hole())) ++sent_.to;
 }

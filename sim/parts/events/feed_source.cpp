@@ -8,6 +8,8 @@
 
 #include "parts/data/change_log.h"
 #include "parts/data/journal.h"
+#include "parts/kit/node_kind.h"
+#include "parts/protocol/fence.h"
 
 namespace orrery {
 
@@ -21,6 +23,18 @@ EventBatch emptied(EventBatch batch, std::int64_t position) {
   batch.from = batch.next = position;
   batch.events = none;
   batch.places.clear();
+  return batch;
+}
+
+EventBatch without_fences(EventBatch batch) {
+  std::vector<StoredEvent> events;
+  const std::vector<FeedPlace> places = std::exchange(batch.places, {});
+  for (std::size_t i = 0; i < places.size(); ++i) {
+    if ((*batch.events)[i].what == kRaise) continue;
+    events.push_back((*batch.events)[i]);
+    batch.places.push_back(places[i]);
+  }
+  batch.events = std::make_shared<const std::vector<StoredEvent>>(std::move(events));
   return batch;
 }
 
@@ -132,7 +146,15 @@ class FeedSource final : public EventReader {
 
   void deliver(Context& ctx, const EventBatch& batch) {
     partitions_[static_cast<std::size_t>(batch.partition)].delivered = batch.next;
+    if (std::ranges::count(*batch.events, kRaise, &StoredEvent::what) > 0 && passes_events_on(ctx.self()))
+      return sink_.on_events(ctx, without_fences(batch));
     sink_.on_events(ctx, batch);
+  }
+
+  // A change capture waits for the fences of its migration, and a view copies every row of its store.
+  bool passes_events_on(NodeId reader) const {
+    const GroupSpec* group = system_of(settings_.source->values).group_of(reader);
+    return group != nullptr && group->linked(LinkType::reads) != nullptr && !is_view(*group->kind);
   }
 
   // Progress in one partition may satisfy a barrier in any other.
