@@ -160,7 +160,8 @@ void ChangesArrive::read(const DataReport& report) {
       is_relay_stuck_ || is_catching_up() ? PathHealth::State::disturbed : health_.state(end);
   if (!is_judged) stalled = 0;
   if (is_stuck_ || state == PathHealth::State::healthy) lost += std::exchange(stalled, 0);
-  if (is_judged && has_met_poison_ && account->losses.empty()) lost = std::max<std::int64_t>(lost, 1);
+  if (is_judged && has_met_poison_ && account->losses.empty())
+    lost = std::max<std::int64_t>({lost, account->set_aside, 1});
   if (lost > 0) {
     exercise();
     violate(latest_, fmt::format("{} never reached {}{}", changes_text(lost),
