@@ -1,6 +1,7 @@
 // A fencing token: the epoch of the map by which a caller goes, as the body of what it asks of a store.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 
@@ -15,6 +16,10 @@ struct Fence {
   std::int64_t entity = 0;
   std::int64_t epoch = 0;
 };
+
+// The entity under which a store of either system keeps the route's latest epoch.
+constexpr std::int64_t fence_of(std::size_t route) { return -2 - static_cast<std::int64_t>(route); }
+constexpr bool is_fence(std::int64_t entity) { return entity <= fence_of(0); }
 
 // The operation that tells it: the value under the entity is never less from then on.
 inline constexpr Name kRaise{"raise"};

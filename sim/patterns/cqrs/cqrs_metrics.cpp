@@ -8,6 +8,7 @@
 #include "parts/events/cqrs_events.h"
 #include "parts/kit/node_kind.h"
 #include "parts/metrics/request_events.h"
+#include "parts/protocol/fence.h"
 #include "parts/pubsub/broker_events.h"
 
 namespace orrery {
@@ -270,7 +271,7 @@ void BacklogMeasure::on_record(const Record& record) {
     return CommitHistory::key_of(change.store, change.entity, change.version);
   };
   const Commit* committed = history_keeper<BacklogMeasure>().committed_;
-  if (record.kind != RecordKind::event) return;
+  if (record.kind != RecordKind::event || (committed != nullptr && is_fence(committed->entity))) return;
   if (record.name == cqrs::kRelayBegan.id() && nodes().contains(record.node))
     backlogs_[commits().first_of_group(record.node)].stores.insert(record.peer);
   std::size_t longest = 0;

@@ -7,6 +7,7 @@
 #include "parts/events/consumer_events.h"
 #include "parts/events/cqrs_events.h"
 #include "parts/kit/node_kind.h"
+#include "parts/protocol/fence.h"
 #include "parts/pubsub/broker_events.h"
 
 namespace orrery::cqrs {
@@ -118,6 +119,7 @@ bool FollowedWork::is_waiting(std::size_t number, const Reader& reader) const {
   const Item& item = items_[number];
   if (reader.skips_earlier && item.time < reader.begins) return false;
   if (item.broker == kNoNode ? commits_.all()[item.commit].is_erased() : item.broker != reader.broker) return false;
+  if (item.broker == kNoNode && !reader.is_view && is_fence(commits_.all()[item.commit].entity)) return false;
   const auto& lanes = item.broker == kNoNode ? reader.commits_from : reader.messages_from;
   const auto lane = lanes.find(item.origin);
   return lane != lanes.end() && number >= lane->second;

@@ -16,6 +16,7 @@
 
 #include <tl/expected.hpp>
 
+#include "parts/protocol/fence.h"
 #include "patterns/strangler_fig/splitter.h"
 
 namespace orrery::strangler {
@@ -58,10 +59,6 @@ struct Route {
   // Nobody moves it on but an operator: it was rolled back, or he has said so.
   bool is_held = false;
 };
-
-// The entity under which a store of either system keeps the route's latest epoch.
-constexpr std::int64_t fence_of(std::size_t route) { return -2 - static_cast<std::int64_t>(route); }
-constexpr bool is_fence(std::int64_t entity) { return entity <= fence_of(0); }
 
 enum class Side : std::uint8_t { old_system, new_system };
 

@@ -22,3 +22,5 @@ expect:
   - { event: in_sync_confirmed, of: capture, at_least: 1 }
   - { metric: requests, of: smtp, is: 0 }
   - { metric: changes_relayed, of: poller and tailer, is: 0 }
+  - { metric: unrelayed_changes, of: poller and tailer, is: 0 }
+  - { metric: unfinished_age, statistic: max, of: mailer, is: 0s }
