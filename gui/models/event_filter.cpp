@@ -51,9 +51,10 @@ class Matcher {
 
   bool hasText(const run_file::Event& event) {
     const Record& record = event.record;
-    const bool setsName = record.kind == RecordKind::state && ValueType{record.c} == ValueType::name;
+    const auto state = record.as<records::State>();
+    const bool setsName = record.kind == RecordKind::state && state.type == ValueType::name;
     return hasText(record.node) || hasText(record.peer) || hasText(record.name) ||
-           (setsName && hasText(NameId{static_cast<std::uint32_t>(record.a)})) ||
+           (setsName && hasText(NameId{static_cast<std::uint32_t>(state.value)})) ||
            has(view::spacedName(lower(event.details)), spacedNeedle_);
   }
   bool hasText(NodeId node) const { return node != kNoNode && nodes_[index(node)]; }

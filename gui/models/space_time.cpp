@@ -62,7 +62,8 @@ void SpaceTime::readAll(RecordId first, RecordId last) {
   // Those that leave the picture at its right edge: they end behind it, but most of them soon.
   constexpr std::size_t kBehind = 256;
   for (const Event& event : file_.events(next(last), kBehind))
-    if (view::isMessage(event.record.kind) && Instant::nanoseconds(event.record.a) <= picture_.span.to()) add(event);
+    if (view::isMessage(event.record.kind) && event.record.as<records::Traffic>().began <= picture_.span.to())
+      add(event);
 }
 
 void SpaceTime::add(const Event& event) {
@@ -72,13 +73,13 @@ void SpaceTime::add(const Event& event) {
     if (!isShown(record.peer)) return;
     const MessageLook look = run_file::look_of(event, [this](RecordId id) { return events_.find(id); });
     if (view::hides(hidden_, file_, record.name, look)) return;
-    picture_.arrows.push_back({record.id, record.cause, record.peer, record.node, Instant::nanoseconds(record.a),
+    picture_.arrows.push_back({record.id, record.cause, record.peer, record.node, record.as<records::Traffic>().began,
                                record.time, record.name, look, attemptOf(event.details),
                                record.kind == RecordKind::dropped, run_file::is_refusal(event)});
   } else if (isMarked(record.kind) && record.node != kNoNode) {
     const bool isTimer = record.kind == RecordKind::timer_fired;
     picture_.marks.push_back({record.id, record.time, record.node, record.kind, record.name,
-                              isTimer ? Instant::nanoseconds(record.a) : record.time});
+                              isTimer ? record.as<records::Traffic>().began : record.time});
   }
 }
 

@@ -120,15 +120,18 @@ StateSection diskOf(const Moment& moment, NodeId node) {
   StateSection section{StateModel::tr("Disk"), diskRows(moment, node, disk.covered)};
   if (disk.sync) {
     const Record& sync = disk.sync->record;
+    const std::int64_t writes = sync.as<records::Synced>().writes;
     section.rows.push_back({StateModel::tr("last sync"),
-                            sync.b == 1 ? StateModel::tr("1 write") : StateModel::tr("%1 writes").arg(sync.b),
+                            writes == 1 ? StateModel::tr("1 write") : StateModel::tr("%1 writes").arg(writes),
                             sinceText(sync.time), sync.id, sync.time == moment.frame.time});
   }
-  for (const Event& crash : moment.file.latest_of(RecordKind::crashed, kNoName, node, moment.frame.event, 1))
+  for (const Event& crash : moment.file.latest_of(RecordKind::crashed, kNoName, node, moment.frame.event, 1)) {
+    const auto crashed = crash.record.as<records::Crashed>();
     section.rows.push_back(
-        {crash.record.c == 0 ? StateModel::tr("last crash") : StateModel::tr("last exit"),
-         StateModel::tr("unsynced writes: %1 survived, %2 lost").arg(crash.record.a).arg(crash.record.b),
+        {crashed.end == life_cycle::End::crash ? StateModel::tr("last crash") : StateModel::tr("last exit"),
+         StateModel::tr("unsynced writes: %1 survived, %2 lost").arg(crashed.writes_kept).arg(crashed.writes_lost),
          sinceText(crash.record.time), crash.record.id, crash.record.time == moment.frame.time});
+  }
   return section;
 }
 

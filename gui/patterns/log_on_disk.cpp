@@ -22,8 +22,9 @@ QString sinceText(Instant since) { return StateModel::tr("since %1").arg(QString
 // The latest of what tells how far the log goes, from the latest on, at most `count`.
 std::vector<Event> logEnds(const Moment& moment, NodeId node, std::size_t count) {
   std::vector<Event> ends;
-  for (const Name name : {replicated_log::kEntryAppended, replicated_log::kLogTruncated, replicated_log::kLogRecalled,
-                          replicated_log::kSnapshotInstalled})
+  constexpr Name kEnds[] = {replicated_log::kEntryAppended, replicated_log::kLogTruncated, replicated_log::kLogRecalled,
+                            replicated_log::kSnapshotInstalled};
+  for (const Name name : kEnds)
     for (const Event& event : moment.file.latest_of(RecordKind::event, name.id(), node, moment.frame.event, count))
       ends.push_back(event);
   std::sort(ends.begin(), ends.end(), [](const Event& a, const Event& b) { return a.record.id > b.record.id; });
@@ -53,11 +54,14 @@ std::vector<StateRow> diskRows(const Moment& moment, NodeId node, RecordId cover
   for (const Field& field : {election::kTerm, election::kVotedFor}) {
     const auto writes = moment.file.latest_of(RecordKind::state, field.id(), node, moment.frame.event, kWritesBack);
     addWritten(rows, moment, qt(field.text()).replace('_', ' '), writes, covered, [&](const Record& record) {
-      return QString::fromStdString(state_text(moment.file.info(), record.a, ValueType{record.c}));
+      const auto state = record.as<records::State>();
+      return QString::fromStdString(state_text(moment.file.info(), state.value, state.type));
     });
   }
-  addWritten(rows, moment, StateModel::tr("log"), log, covered,
-             [](const Record& record) { return StateModel::tr("entry %1").arg(record.a); });
+  addWritten(rows, moment, StateModel::tr("log"), log, covered, [](const Record& record) {
+    // Each event of logEnds begins with the index of the log's last entry.
+    return StateModel::tr("entry %1").arg(record.as<replicated_log::AtEntry>().index);
+  });
   return rows;
 }
 

@@ -96,8 +96,8 @@ void ProcessResources::plan() {
   }
   if (processor_.is_throttled() && throttled_until_ != processor_.period_end()) {
     throttled_until_ = processor_.period_end();
-    world_.emit(RecordKind::event, owner(), resources::kThrottled, kNoNode,
-                (throttled_until_ - world_.now()).nanoseconds(), processor_.job_count());
+    world_.emit_event(owner(), resources::kThrottled,
+                      {.pause = throttled_until_ - world_.now(), .jobs = processor_.job_count()});
   }
   // If the planned call comes too early, it only plans the next.
   if (const Instant change = processor_.next_change(); change < wake_) {
@@ -147,8 +147,8 @@ void ProcessResources::kill_if_out_of_memory() {
   std::int64_t held = 0;
   for (const Member& one : members_)
     if (world_.is_up(one.node)) held += one.requests + one.events;
-  world_.cause_ =
-      world_.emit(RecordKind::event, owner(), resources::kOutOfMemory, kNoNode, memory_, spec().memory_limit, held);
+  world_.cause_ = world_.emit_event(owner(), resources::kOutOfMemory,
+                                    {.used_bytes = memory_, .limit_bytes = spec().memory_limit, .requests = held});
   world_.kill(owner());
 }
 
@@ -180,8 +180,10 @@ void ProcessResources::record_cpu_time() {
   const Duration interval = world_.now() - std::exchange(sampled_at_, world_.now());
   const Duration used = Duration::nanoseconds(std::llround(totals.cpu_time));
   sampled_cpu_time_ += used;
-  world_.emit(RecordKind::event, owner(), resources::kCpuSampled, kNoNode, used.nanoseconds(),
-              Duration::from_seconds(interval.seconds() * spec().cpu_capacity()).nanoseconds(), totals.periods);
+  world_.emit_event(owner(), resources::kCpuSampled,
+                    {.cpu_time = used,
+                     .allowed_cpu_time = Duration::from_seconds(interval.seconds() * spec().cpu_capacity()),
+                     .periods = totals.periods});
 }
 
 void ProcessResources::expose_memory() {

@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 #include <tl/expected.hpp>
@@ -104,9 +105,14 @@ class World : public ProgramWorld {
   virtual Instant throttled_until(NodeId node) const = 0;
   // These three set the cause of what the current event does next.
   virtual void set_cause(RecordId cause) = 0;
-  virtual void record_event(NodeId node, Name event, NodeId peer = kNoNode, std::int64_t a = 0, std::int64_t b = 0,
-                            std::int64_t c = 0) = 0;
+  template <class Fields>
+  void record_event(NodeId node, const EventOf<Fields>& event, const std::type_identity_t<Fields>& fields = {}) {
+    record_words(node, event, fields.words());
+  }
   virtual void end_process(NodeId node, life_cycle::End how) = 0;
+
+ private:
+  virtual void record_words(NodeId node, Name event, const RecordWords& words) = 0;
 };
 
 }  // namespace orrery

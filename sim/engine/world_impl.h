@@ -71,8 +71,8 @@ class WorldImpl final : public World,
   Context& context_of(NodeId node) override;
   RecordId pause_of(NodeId node) override { return nodes_[index(node)].paused > 0 ? extras(node).last_pause : kNoCause; }
   void set_cause(RecordId cause) override { cause_ = cause; }
-  void record_event(NodeId node, Name event, NodeId peer, std::int64_t a, std::int64_t b, std::int64_t c) override {
-    cause_ = emit(RecordKind::event, node, event, peer, a, b, c);
+  void record_words(NodeId node, Name event, const RecordWords& words) override {
+    cause_ = emit_words(node, event, words);
   }
   void end_process(NodeId node, life_cycle::End how) override;
 
@@ -248,6 +248,13 @@ class WorldImpl final : public World,
 
   RecordId emit(RecordKind kind, NodeId node, Name name = {}, NodeId peer = kNoNode, std::int64_t a = 0,
                 std::int64_t b = 0, std::int64_t c = 0);
+  RecordId emit_words(NodeId node, Name event, const RecordWords& words) {
+    return emit(RecordKind::event, node, event, static_cast<NodeId>(words[0]), words[1], words[2], words[3]);
+  }
+  template <class Fields>
+  RecordId emit_event(NodeId node, const EventOf<Fields>& event, const std::type_identity_t<Fields>& fields = {}) {
+    return emit_words(node, event, fields.words());
+  }
   [[gnu::always_inline]] RecordId emit_caused(RecordId cause, RecordKind kind, NodeId node, NameId name, NodeId peer,
                                               std::int64_t a, std::int64_t b, std::int64_t c) {
     return log_.add(now(), cause, kind, node, name, peer, a, b, c);
@@ -262,7 +269,7 @@ class WorldImpl final : public World,
   void cancel_restart(NodeId node);
   // Whether the node can receive an admin command now. Records it if not.
   bool hears(NodeId node, Name command);
-  void report_command(NodeId node, Name event, Name command, std::string_view reason);
+  void report_command(NodeId node, const EventOf<>& event, Name command, std::string_view reason);
   void give_postponed(NodeId node);
   void deliver(Letter& letter);
   void time_silence(const Letter& unacknowledged);

@@ -51,7 +51,7 @@ void WorldImpl::shut_down(NodeId node, Duration grace) {
 void WorldImpl::begin_stop(NodeId node) {
   extras(node).is_stopping = true;
   ++stopping_count_;
-  const RecordId fault = std::exchange(cause_, emit(RecordKind::event, node, life_cycle::kStopping));
+  const RecordId fault = std::exchange(cause_, emit_event(node, life_cycle::kStopping));
   extras(node).last_signal = cause_;
   nodes_[index(node)].node->on_stop(context_->lend_to(node));
   cause_ = fault;
@@ -232,12 +232,12 @@ bool WorldImpl::hears(NodeId node, Name command) {
   return false;
 }
 
-void WorldImpl::report_command(NodeId node, Name event, Name command, std::string_view reason) {
+void WorldImpl::report_command(NodeId node, const EventOf<>& event, Name command, std::string_view reason) {
   Description description;
   description.add("command", command.text());
   description.add("reason", reason);
   log_.describe_next(std::move(description));
-  emit(RecordKind::event, node, event);
+  emit_event(node, event);
 }
 
 bool WorldImpl::order(NodeId node, const Order& order) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/core/check.h"
+#include "base/core/field_values.h"
 #include "base/core/flat_table.h"
 #include "base/core/life_cycle.h"
 #include "engine/faults/fault_effects.h"
@@ -101,6 +102,11 @@ const DomainEvent* find_event(NameId event) {
   }();
   const auto* found = events.find(static_cast<std::uint64_t>(event));
   return found == nullptr ? nullptr : *found;
+}
+
+const FieldList& fields_of(const Record& record) {
+  const DomainEvent* event = record.kind == RecordKind::event ? find_event(record.name) : nullptr;
+  return event != nullptr && event->fields != nullptr ? *event->fields : fields_of(record.kind);
 }
 
 const MessageType* find_message(NameId message) {

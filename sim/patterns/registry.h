@@ -18,6 +18,8 @@ std::vector<std::unique_ptr<Checker>> make_checkers(const NodeKind& kind, Checke
 std::span<const FaultVerb> fault_verbs();
 const FaultVerb* find_fault_verb(std::string_view name);
 const DomainEvent* find_event(NameId event);
+// Those of its kind or its event. An event that no kind declares has none.
+const FieldList& fields_of(const Record& record);
 const MessageType* find_message(NameId message);
 // Metrics in the order of their families, those of messages last.
 std::span<const MetricFamily* const> metric_families();

@@ -26,7 +26,7 @@ bool InstanceStory::follow(const Record& event) {
   if (event.name == kPending.id()) instance = {.is_supervised = true, .is_listed = false};
   if (event.name == kReady.id()) instance.is_supervised = true;
   if (event.name == kStarting.id()) {
-    instance.restarts = event.a;
+    instance.restarts = kStarting.of(event).restarts;
     instance.booted = event.time;
   }
   if (event.name == kTerminating.id()) instance.is_terminating = true;
@@ -54,12 +54,13 @@ void InstanceStory::revise(const Record& record, StoryLine& line) {
     line.text = instance.restarts == 0 ? "has started" : fmt::format("runs again after restart {}", instance.restarts);
     line.is_redundant = instance.restarts == 0;
   } else if (record.kind == RecordKind::crashed) {
-    const bool is_orderly = instance.is_terminating && static_cast<life_cycle::End>(record.c) == life_cycle::End::stop;
+    const bool is_orderly = instance.is_terminating && record.as<records::Crashed>().end == life_cycle::End::stop;
     if (is_orderly) line.tone = Tone::plain;
     const NodeKind* kind = find_node_kind(info_.nodes[index(record.node)].kind);
     const bool is_early = is_orderly && instance.is_listed && kind != nullptr && kind->server;
     if (is_early) line.text += ", but is still an endpoint";
-    line.is_redundant |= record.b == 0 && ((is_orderly && !is_early) || instance.ended == record.time);
+    line.is_redundant |=
+        record.as<records::Crashed>().writes_lost == 0 && ((is_orderly && !is_early) || instance.ended == record.time);
     instance.ended = record.time;
   } else if (is_event_of(record, {kOutOfMemory, kSharedProcessEnded, kMachineFailed})) {
     if (record.name == kOutOfMemory.id()) line.text += ", and is killed";
@@ -70,7 +71,8 @@ void InstanceStory::revise(const Record& record, StoryLine& line) {
     line.is_redundant = repeats_pod(record) || (record.name == kNotReady.id() && instance.ended == record.time);
     if (record.name == kReady.id() && instance.booted == record.time)
       line.text = "begins to start, and counts as ready at once";
-    if (record.name == kPending.id() && record.a > 1) line.text += fmt::format(" with revision {}", record.a);
+    if (record.name == kPending.id() && kPending.of(record).revision > 1)
+      line.text += fmt::format(" with revision {}", kPending.of(record).revision);
   }
 }
 

@@ -21,7 +21,7 @@ bool selects(const Observer& observer, const Record& invoked) {
     return index(node) >= index(group.nodes.front()) && index(node) <= index(group.nodes.back());
   };
   return is_in(*observer.group, invoked.node) && (invoked.peer == kNoNode || is_in(*observer.called, invoked.peer)) &&
-         observer.has_key(invoked.b);
+         observer.has_key(invoked.as<records::Invoked>().key);
 }
 
 }  // namespace

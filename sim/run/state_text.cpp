@@ -22,6 +22,22 @@ std::string state_text(const RunInfo& info, std::int64_t value, ValueType type) 
   return fmt::format("{}", value);
 }
 
+std::string state_text(const RunInfo& info, const Record& change) {
+  const auto state = change.as<records::State>();
+  return state_text(info, state.value, state.type);
+}
+
+std::string field_text(const RunInfo& info, const FieldValue& field) {
+  switch (field.type) {
+    case FieldType::boolean: return state_text(info, field.value, ValueType::boolean);
+    case FieldType::node: return state_text(info, field.value, ValueType::node);
+    case FieldType::name: return state_text(info, field.value, ValueType::name);
+    case FieldType::duration: return state_text(info, field.value, ValueType::duration);
+    case FieldType::instant: return state_text(info, field.value, ValueType::instant);
+    default: return state_text(info, field.value, ValueType::integer);
+  }
+}
+
 std::string memory_text(std::int64_t bytes) {
   constexpr std::string_view kUnits[] = {"B", "KiB", "MiB", "GiB"};
   auto amount = static_cast<double>(bytes);

@@ -33,10 +33,12 @@ void StateView::apply(const Record& record) {
       fields_.erase(fields_.lower_bound({record.node, kNoName}),
                     fields_.upper_bound({record.node, NameId{0xffffffff}}));
       break;
-    case RecordKind::state:
-      fields_[{record.node, record.name}] = {record.a, ValueType{record.c}, record.time};
-      if (record.name == kRoleField.id()) role_[index(record.node)] = NameId{static_cast<std::uint32_t>(record.a)};
+    case RecordKind::state: {
+      const auto [value, previous, type] = record.as<records::State>();
+      fields_[{record.node, record.name}] = {value, type, record.time};
+      if (record.name == kRoleField.id()) role_[index(record.node)] = NameId{static_cast<std::uint32_t>(value)};
       break;
+    }
     case RecordKind::event:
       if (!changes(record)) break;
       vacant_[index(record.node)] = record.name == deployment::kVacant.id();

@@ -40,9 +40,10 @@ std::string order_text(const Record& order, const RunInfo& info) {
   for (const RunInfo::FaultInfo& fault : info.faults)
     if (origin != nullptr && name_id(fault.id) == origin->name && !fault.options.empty())
       return fmt::format("receives admin command {} ({})", what, fault.options);
+  const std::int64_t value = order.as<records::Ordered>().value;
   return fmt::format("receives admin command {}{}{}", what,
                      order.peer == kNoNode ? "" : fmt::format(" {}", info.nodes[index(order.peer)].name),
-                     order.a == 0 ? "" : fmt::format(", {}", order.a));
+                     value == 0 ? "" : fmt::format(", {}", value));
 }
 
 // A process receives the call policies of its version as a command, which no operator gave.
@@ -51,14 +52,21 @@ bool is_part_of_version(const Record& order, const RunInfo& info) {
   return origin != nullptr && origin->kind == RecordKind::event && origin->name == deployment::kPoliciesLoaded.id();
 }
 
-// Fills a gap such as {a:ms} or {b:bytes}.
-std::optional<std::string> quantity_text(std::string_view gap, const Record& record) {
-  if (gap.find(':') != 1) return std::nullopt;
-  const std::int64_t value = gap[0] == 'a' ? record.a : gap[0] == 'b' ? record.b : record.c;
-  if (gap.ends_with(":bytes")) return memory_text(value);
+// Fills a gap that names a field, such as {term}, {delay:ms} or {size:bytes}.
+std::optional<std::string> field_gap_text(const RunInfo& info, std::string_view gap, const DomainEvent& event,
+                                          const Record& record) {
+  const std::string_view name = gap.substr(0, gap.find(':'));
+  const auto field = find_field(fields_of(event), name, record.words());
+  if (!field || (name == "operation" && field->value == 0)) return std::nullopt;
+  if (gap.ends_with(":bytes")) return memory_text(field->value);
   constexpr std::int64_t kMillisecondsMax = 1'000'000'000'000;  // a damaged file can hold any number
-  if (gap.ends_with(":ns")) return to_text(Duration::nanoseconds(value));
-  return exact_text(Duration::milliseconds(std::clamp<std::int64_t>(value, 0, kMillisecondsMax)));
+  if (gap.ends_with(":ms"))
+    return exact_text(Duration::milliseconds(std::clamp<std::int64_t>(field->value, 0, kMillisecondsMax)));
+  if (gap.ends_with(":ns") || field->type == FieldType::duration) return to_text(Duration::nanoseconds(field->value));
+  if (field->type == FieldType::boolean) return field->value != 0 ? "1" : "0";  // it selects a choice
+  if (field->type != FieldType::node) return field_text(info, *field);
+  if (field->value < 0 || field->value >= std::ssize(info.nodes)) return std::nullopt;
+  return field->value == index(record.node) ? "itself" : field_text(info, *field);
 }
 
 }  // namespace
@@ -202,26 +210,30 @@ void Story::tell(const Record& record, const Description* description) {
     case RecordKind::fault_began:
     case RecordKind::fault_ended: return tell_fault(record, description);
     case RecordKind::event: return description != nullptr ? tell_command(record, *description) : tell_event(record);
-    case RecordKind::crashed:
+    case RecordKind::crashed: {
+      const auto [kept, lost, end] = record.as<records::Crashed>();
       return say(record, Tone::down, Weight::story,
-                 fmt::format("{}{}", life_cycle::end_text(record.c),
-                             record.b == 0   ? ""
-                             : record.b == 1 ? " with 1 unsynced write"
-                                             : fmt::format(" with {} unsynced writes", record.b)),
-                 record.b == 0 && echoes_fault(record, {"crash", "kill"}));
+                 fmt::format("{}{}", life_cycle::end_text(end),
+                             lost == 0   ? ""
+                             : lost == 1 ? " with 1 unsynced write"
+                                             : fmt::format(" with {} unsynced writes", lost)),
+                 lost == 0 && echoes_fault(record, {"crash", "kill"}));
+    }
     case RecordKind::restarted:
       return say(record, Tone::serving, Weight::story,
-                 record.a == 1 ? "restarts from its disk" : "restarts with an empty disk");
+                 record.as<records::Restarted>().has_disk ? "restarts from its disk" : "restarts with an empty disk");
     case RecordKind::ordered:
       if (is_part_of_version(record, *info_)) return;
       return say(record, Tone::plain, Weight::story, order_text(record, *info_), echoes_fault(record));
     case RecordKind::paused:
       return say(record, Tone::paused, Weight::story, "is paused", echoes_fault(record, {"pause"}));
-    case RecordKind::resumed:
+    case RecordKind::resumed: {
+      const std::int64_t deferred = record.as<records::Resumed>().deferred;
       return say(record, Tone::serving, Weight::story,
-                 record.a == 0
+                 deferred == 0
                      ? "resumes"
-                     : fmt::format("resumes with a backlog of {} event{}", record.a, record.a == 1 ? "" : "s"));
+                     : fmt::format("resumes with a backlog of {} event{}", deferred, deferred == 1 ? "" : "s"));
+    }
     default:
       if (least_ == Weight::detail) tell_detail(record, description);
   }
@@ -254,7 +266,7 @@ void Story::tell_start(const Record& record) {
 }
 
 void Story::tell_fault(const Record& record, const Description* whom) {
-  const std::string_view verb = name(as_name(record.a));
+  const std::string_view verb = name(record.as<records::Fault>().verb);
   const auto known = faults_.find(record.name);
   const RunInfo::FaultInfo fault = known == faults_.end() ? RunInfo::FaultInfo() : *known->second;
   const FaultVerb* declared = find_fault_verb(verb);
@@ -264,7 +276,7 @@ void Story::tell_fault(const Record& record, const Description* whom) {
   const std::string_view reason = whom == nullptr ? "" : whom->value_of("reason");
   if (!reason.empty())
     text = fmt::format("admin command {} has no effect: {}", verb, reason);
-  else if (record.kind == RecordKind::fault_began && record.b == 0)
+  else if (record.kind == RecordKind::fault_began && record.as<records::Fault>().nodes_hit == 0)
     text = fmt::format("{} has no effect: nothing matches {}", verb, fault.link.empty() ? fault.target : fault.link);
   else if (declared != nullptr && declared->needs_supervisor)
     text += fmt::format("{} {}", what, fault.target);
@@ -297,9 +309,10 @@ void Story::tell_command(const Record& record, const Description& description) {
 }
 
 std::string Story::first_hit_text(const Record& record) const {
-  const std::string& first = node_name(record.peer);
+  const auto [first_hit, verb, nodes_hit] = record.as<records::Fault>();
+  const std::string& first = node_name(first_hit);
   return fmt::format("{}{}{}", first, leads(first) ? ", the leader" : "",
-                     record.b > 1 ? fmt::format(", and {} more", record.b - 1) : "");
+                     nodes_hit > 1 ? fmt::format(", and {} more", nodes_hit - 1) : "");
 }
 
 bool Story::leads(std::string_view node) const {
@@ -337,27 +350,22 @@ void Story::tell_event(const Record& record) {
   if (event == nullptr) {
     std::string text = as_words(name(record.name));
     if (record.peer != kNoNode) text += fmt::format(" {}", node_name(record.peer));
-    return say(record, Tone::plain, Weight::story, fmt::format("{} ({}, {}, {})", text, record.a, record.b, record.c));
+    const auto [peer, a, b, c] = record.words();
+    return say(record, Tone::plain, Weight::story, fmt::format("{} ({}, {}, {})", text, a, b, c));
   }
   if (event->weight > least_) return;
   if (least_ == Weight::story && record.time == Instant::start() && record.name == deployment::kReady.id()) return;
   const Record* origin = info_->recent->origin(record);
   const auto gap_text = [&](std::string_view gap) -> std::optional<std::string> {
-    if (gap == "a" || (gap == "op" && record.a != 0)) return fmt::format("{}", record.a);
-    if (gap == "b") return fmt::format("{}", record.b);
-    if (gap == "c" || gap == "version") return fmt::format("{}", record.c);
-    if (gap == "link") return std::string(name(as_name(record.a)));
     if (gap == "on") return breaker_text(record);
     if (gap == "reached") return reached_rates_.text(record);
-    if (gap == "slow") return fmt::format("{}", record.c % calls::kEndpointsOwn);
-    if ((gap == "peer" || gap == "next") && record.peer != kNoNode)
-      return record.peer == record.node ? "itself" : node_name(record.peer);
+    if (gap == "slow") return fmt::format("{}", record.as<calls::BreakerTransition>().slow_count());
     if (gap == "from" && origin != nullptr && origin->kind == RecordKind::delivered) return node_name(origin->peer);
     if (gap == "waited" && origin != nullptr && origin->kind == RecordKind::timer_fired) return ago(*origin);
     if (gap == "unanswered" && origin != nullptr && origin->kind == RecordKind::timer_fired &&
         origin->name == calls::kTimeout.id())
       return ago(*origin);
-    return quantity_text(gap, record);
+    return field_gap_text(*info_, gap, *event, record);
   };
   if (event->is_of_group && index(record.node) < group_of_.size())
     return hand_on({.time = record.time,
@@ -377,33 +385,35 @@ void Story::tell_event(const Record& record) {
 std::optional<std::string> Story::breaker_text(const Record& record) const {
   if (index(record.peer) >= info_->nodes.size()) return std::nullopt;
   const RunInfo::NodeInfo& callee = info_->nodes[index(record.peer)];
-  return record.c >= calls::kEndpointsOwn ? callee.name : callee.group;
+  return record.as<calls::BreakerTransition>().is_per_endpoint() ? callee.name : callee.group;
 }
 
 void Story::tell_detail(const Record& record, const Description* description) {
   const std::string content = description == nullptr ? "" : " " + description->text();
+  const auto completed = record.as<records::Completed>();
   const auto detail = [&](std::string text) { say(record, Tone::plain, Weight::detail, std::move(text)); };
   switch (record.kind) {
     case RecordKind::delivered:
       return detail(fmt::format("<- {}  {}{}  ({})", node_name(record.peer), name(record.name), content, ago(record)));
     case RecordKind::dropped:
       return detail(fmt::format("x- {}  {}{}  lost: {}", node_name(record.peer), name(record.name), content,
-                                name(as_name(record.c))));
+                                name(record.as<records::Dropped>().reason)));
     case RecordKind::reset:
-      return detail(fmt::format("connection to {} {}", node_name(record.peer), record.a == 1 ? "refused" : "reset"));
+      return detail(fmt::format("connection to {} {}", node_name(record.peer),
+                                record.as<records::Reset>().is_refused ? "refused" : "reset"));
     case RecordKind::timer_fired: return detail(fmt::format("timer {} fires after {}", name(record.name), ago(record)));
-    case RecordKind::state: {
-      const auto type = ValueType{record.c};
-      return detail(fmt::format("{} = {}", name(record.name), state_text(*info_, record.a, type)));
-    }
+    case RecordKind::state: return detail(fmt::format("{} = {}", name(record.name), state_text(*info_, record)));
     case RecordKind::synced: return detail(fmt::format("disk: written and synced in {}", ago(record)));
     case RecordKind::worked:
-      return detail(fmt::format("{} {} after {}", name(record.name), record.b == 1 ? "done" : "failed", ago(record)));
-    case RecordKind::invoked:
-      return detail(fmt::format("operation {}: {} {} {}", record.a, name(record.name), record.b, record.c));
-    case RecordKind::ok: return detail(fmt::format("operation {}: ok {}", record.a, record.c));
-    case RecordKind::failed: return detail(fmt::format("operation {}: failed", record.a));
-    case RecordKind::info: return detail(fmt::format("operation {}: outcome unknown", record.a));
+      return detail(fmt::format("{} {} after {}", name(record.name),
+                                record.as<records::Worked>().is_done ? "done" : "failed", ago(record)));
+    case RecordKind::invoked: {
+      const auto [target, operation, key, value] = record.as<records::Invoked>();
+      return detail(fmt::format("operation {}: {} {} {}", operation, name(record.name), key, value));
+    }
+    case RecordKind::ok: return detail(fmt::format("operation {}: ok {}", completed.operation, completed.value));
+    case RecordKind::failed: return detail(fmt::format("operation {}: failed", completed.operation));
+    case RecordKind::info: return detail(fmt::format("operation {}: outcome unknown", completed.operation));
     default: return;
   }
 }
@@ -411,7 +421,7 @@ void Story::tell_detail(const Record& record, const Description* description) {
 void Story::follow_leadership(const Record& record) {
   const bool role_shown = record.kind == RecordKind::state && record.name == kRoleField.id();
   if (!role_shown && record.kind != RecordKind::crashed) return;
-  const bool leads_now = role_shown && as_name(record.a) == kLeaderRole.id();
+  const bool leads_now = role_shown && as_name(record.as<records::State>().value) == kLeaderRole.id();
   if (leads_[index(record.node)] == leads_now) return;
   leads_[index(record.node)] = leads_now;
   Leadership& group = leadership_[group_of_[index(record.node)]];
@@ -492,7 +502,7 @@ void Story::say(const Record& record, Tone tone, Weight weight, std::string text
 bool Story::echoes_fault(const Record& record, std::initializer_list<std::string_view> verbs) const {
   const Record* origin = info_->recent->origin(record);
   if (origin == nullptr || origin->kind != RecordKind::fault_began || origin->time != record.time) return false;
-  return verbs.size() == 0 || std::ranges::count(verbs, name(as_name(origin->a))) > 0;
+  return verbs.size() == 0 || std::ranges::count(verbs, name(origin->as<records::Fault>().verb)) > 0;
 }
 
 const std::string& Story::node_name(NodeId node) const {
@@ -501,7 +511,7 @@ const std::string& Story::node_name(NodeId node) const {
 }
 
 std::string Story::ago(const Record& record) const {
-  return clock_.between(Instant::nanoseconds(record.a), record.time);
+  return clock_.between(record.as<records::Traffic>().began, record.time);
 }
 
 }  // namespace orrery

@@ -38,7 +38,7 @@ class UnmodelledWatch final : public Sink {
       if (const Record& record = *info_->recent->find(id); record.kind == RecordKind::fault_began)
         for (const auto& [side, name] : whom.items()) {
           const auto node = std::ranges::find(info_->nodes, name, &RunInfo::NodeInfo::name);
-          trigger(NameId{static_cast<std::uint32_t>(record.a)}, node != info_->nodes.end() ? node->group : name);
+          trigger(record.as<records::Fault>().verb, node != info_->nodes.end() ? node->group : name);
         }
   }
 

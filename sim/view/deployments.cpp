@@ -19,7 +19,7 @@ NodeId pod_leader_of(const run_file::RunFile& file, const Scenario* scenario, No
 std::int64_t wanted_instances(const run_file::RunFile& file, NodeId pod_leader, RecordId until) {
   const Record up = run_file::latest_event(file, deployment::kScaledUp, pod_leader, until),
                down = run_file::latest_event(file, deployment::kScaledDown, pod_leader, until);
-  if (up.id != down.id) return up.id > down.id ? up.b : down.b;
+  if (up.id != down.id) return deployment::kScaledUp.of(up.id > down.id ? up : down).replicas;
   // The spare nodes are the last of the group, and the first to be recorded as vacant.
   const auto& nodes = file.info().nodes;
   const std::string& group = nodes[index(pod_leader)].group;

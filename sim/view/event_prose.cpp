@@ -19,20 +19,24 @@ namespace {
 
 std::optional<std::string> recordSentence(const run_file::RunFile& file, const Record& record) {
   const std::string_view name = file.name(record.name);
-  const auto elapsed = [&] { return to_text(record.time - Instant::nanoseconds(record.a)); };
+  const auto elapsed = [&] { return to_text(record.time - record.as<records::Traffic>().began); };
   switch (record.kind) {
     case RecordKind::delivered: return fmt::format("receives {} from {}", name, file.node_name(record.peer));
     case RecordKind::dropped:
       return fmt::format("never receives {} from {} ({})", name, file.node_name(record.peer),
-                         file.name(static_cast<NameId>(record.c)));
+                         file.name(record.as<records::Dropped>().reason));
     case RecordKind::timer_fired: return fmt::format("has waited {} for the {}", elapsed(), scene::phrase::timer(name));
     case RecordKind::synced: return fmt::format("syncs its disk in {}", elapsed());
-    case RecordKind::state:
-      return fmt::format("{} is now {}", spacedName(name), state_text(file.info(), record.a, ValueType{record.c}));
-    case RecordKind::invoked:
-      return fmt::format("starts operation {}: {}, key {}{}", record.a, name, record.b,
-                         record.c == 0 ? "" : fmt::format(", value {}", record.c));
-    case RecordKind::ok: return fmt::format("completes operation {} with result {}", record.a, record.c);
+    case RecordKind::state: return fmt::format("{} is now {}", spacedName(name), state_text(file.info(), record));
+    case RecordKind::invoked: {
+      const auto [target, operation, key, value] = record.as<records::Invoked>();
+      return fmt::format("starts operation {}: {}, key {}{}", operation, name, key,
+                         value == 0 ? "" : fmt::format(", value {}", value));
+    }
+    case RecordKind::ok: {
+      const auto completed = record.as<records::Completed>();
+      return fmt::format("completes operation {} with result {}", completed.operation, completed.value);
+    }
     default: return std::nullopt;
   }
 }

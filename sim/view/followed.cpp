@@ -40,7 +40,7 @@ class Follower {
   void wait(const Record& end, FollowedWait::For what) {
     const auto isThis = [&](const FollowedWait& known) { return known.node == end.node && known.to == end.time; };
     if (std::none_of(followed_.waits.begin(), followed_.waits.end(), isThis))
-      followed_.waits.push_back({what, end.node, end.name, Instant::nanoseconds(end.a), end.time});
+      followed_.waits.push_back({what, end.node, end.name, end.as<records::Traffic>().began, end.time});
   }
 
   // To the timer or the order that it all began with.
@@ -77,7 +77,7 @@ class Follower {
         hides(hidden_, file, record.name, look))
       return;
     followed_.messages.push_back(
-        {record.id, record.peer, record.node, record.name, Instant::nanoseconds(record.a), record.time});
+        {record.id, record.peer, record.node, record.name, record.as<records::Traffic>().began, record.time});
     const std::optional<Record> cause = find(record.cause);
     if (!cause) return;
     if (cause->kind == RecordKind::synced) wait(*cause, FollowedWait::For::disk);

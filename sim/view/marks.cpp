@@ -89,7 +89,7 @@ void endAtRestart(const run_file::RunFile& file, FaultSpan& span) {
 }  // namespace
 
 bool staysInForce(const run_file::RunFile& file, const Record& began) {
-  const FaultVerb* verb = find_fault_verb(file.name(NameId{static_cast<std::uint32_t>(began.a)}));
+  const FaultVerb* verb = find_fault_verb(file.name(began.as<records::Fault>().verb));
   return verb == nullptr || verb->lasting || verb->takes != nullptr;
 }
 
@@ -128,7 +128,7 @@ void Marks::readFaults(RecordId first) {
     span.began = event.record.id;
     span.from = event.record.time;
     span.id = event.record.name;
-    span.verb = NameId{static_cast<std::uint32_t>(event.record.a)};
+    span.verb = event.record.as<records::Fault>().verb;
     span.text = told(event.record);
     if (faults_.empty()) options_ = faultOptionsOf(file_);
     span.options = options_[span.id];
@@ -199,12 +199,13 @@ void Marks::findSides(FaultSpan& span) const {
 void Marks::readChanges(const Field& field, RecordId first) {
   for (const run_file::Event& event : file_.events_of(RecordKind::state, field.id(), first, kMostMarks)) {
     const Record& record = event.record;
-    const Standing standing = run_file::standing_of(file_.info(), record.node, record.name, record.a);
+    const auto state = record.as<records::State>();
+    const Standing standing = run_file::standing_of(file_.info(), record.node, record.name, state.value);
     // A node that starts and is in order is no change that anyone waits for.
-    if (record.b == 0 && standing == Standing::serving) continue;
+    if (state.previous == 0 && standing == Standing::serving) continue;
     all_.push_back(
         {record.id, record.time, MarkKind::role, record.node, toneOf(standing),
-         fmt::format("{}: {}", file_.node_name(record.node), state_text(file_.info(), record.a, ValueType{record.c}))});
+         fmt::format("{}: {}", file_.node_name(record.node), state_text(file_.info(), record))});
   }
 }
 

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "base/core/field_values.h"
 #include "patterns/registry.h"
 #include "run/run_file/event_text.h"
 #include "run/run_file/looks.h"
@@ -18,10 +19,15 @@ namespace orrery::view {
 
 namespace {
 
-// The gaps of DomainEvent::told declare what an event's numbers mean.
+// The gaps of DomainEvent::told declare what an event is about.
 bool hasGap(const Record& record, std::string_view gap) {
   const DomainEvent* declared = record.kind == RecordKind::event ? find_event(record.name) : nullptr;
   return declared != nullptr && declared->told.find(gap) != std::string_view::npos;
+}
+
+std::optional<std::int64_t> fieldOf(const Record& record, std::string_view name) {
+  const auto field = find_field(fields_of(record), name, record.words());
+  return field ? std::optional(field->value) : std::nullopt;
 }
 
 class RequestTracer {
@@ -80,7 +86,7 @@ class RequestTracer {
     return {record.id,
             record.peer,
             record.node,
-            Instant::nanoseconds(record.a),
+            record.as<records::Traffic>().began,
             record.time,
             kind,
             isLost || isRefusal,
@@ -115,8 +121,8 @@ std::optional<RecordId> invocationOf(const run_file::RunFile& file, std::int64_t
 
 std::int64_t operationNamedBy(const run_file::Event& event) {
   const Record& record = event.record;
-  if (is_of_operation(record.kind)) return record.a;
-  if (!isMessage(record.kind)) return hasGap(record, "{op}") ? record.a : 0;
+  if (is_of_operation(record.kind)) return record.as<records::OfOperation>().operation;
+  if (!isMessage(record.kind)) return hasGap(record, "{operation}") ? fieldOf(record, "operation").value_or(0) : 0;
   constexpr std::string_view kNumber = "{\"number\":";
   std::int64_t number = 0;
   if (event.details.starts_with(kNumber))
@@ -132,12 +138,14 @@ std::size_t RequestTrace::hopsBegun(RecordId event, Instant time) const {
 
 std::optional<run_file::Event> resultOf(const run_file::RunFile& file, const Span& span, const Record& invoked) {
   if (span.end == Span::End::unfinished) return std::nullopt;
+  const auto request = invoked.as<records::Invoked>();
   std::vector<run_file::Event> named, versions;
   for (auto event = file.event(next(span.ended_by)); event && event->record.cause == span.ended_by;
        event = file.event(next(event->record.id))) {
     const Record& record = event->record;
-    if (hasGap(record, "{op}") && !hasGap(record, "{next}") && record.a == invoked.a) named.push_back(*event);
-    if (span.role == Span::Role::processing && hasGap(record, "{version}") && record.b == invoked.b)
+    if (hasGap(record, "{operation}") && !hasGap(record, "{next}") && fieldOf(record, "operation") == request.operation)
+      named.push_back(*event);
+    if (span.role == Span::Role::processing && hasGap(record, "{version}") && fieldOf(record, "key") == request.key)
       versions.push_back(*event);
   }
   // A batch with several versions of the entity does not say which is that of the request.
@@ -146,9 +154,10 @@ std::optional<run_file::Event> resultOf(const run_file::RunFile& file, const Spa
 }
 
 RequestTrace traceRequest(const run_file::RunFile& file, const Record& invoked, const requests::RequestTree& tree) {
+  const auto request = invoked.as<records::Invoked>();
   return {invoked.id, invoked.time,
-          fmt::format("Request {} from {}: {}, key {}", invoked.a, file.node_name(invoked.node),
-                      file.name(invoked.name), invoked.b),
+          fmt::format("Request {} from {}: {}, key {}", request.operation, file.node_name(invoked.node),
+                      file.name(invoked.name), request.key),
           RequestTracer(file, invoked).trace(tree)};
 }
 
@@ -194,7 +203,8 @@ std::optional<RecordId> requestNear(const run_file::RunFile& file, RecordId even
   // A write travels farther than a read, which has no argument.
   const bool isClient = near.front().role == Span::Role::request;
   for (const Span& span : std::span(near).first(isClient ? std::min(near.size(), kCandidates) : 0))
-    if (const auto invoked = file.event(span.began_by); invoked && invoked->record.c != 0) return span.began_by;
+    if (const auto invoked = file.event(span.began_by); invoked && invoked->record.as<records::Invoked>().value != 0)
+      return span.began_by;
   return invocationOf(file, near.front().request);
 }
 

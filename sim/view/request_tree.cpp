@@ -44,7 +44,7 @@ SpanId call_of_step(const run_file::RunFile& file, const Record& invoked, const 
 RequestTree::RequestTree(const run_file::RunFile& file, const Record& invoked) {
   ORRERY_CHECK(invoked.kind == RecordKind::invoked, "the first Record of an operation");
   const bool is_step = invoked.peer != kNoNode;
-  std::vector<Span> found = is_step ? std::vector<Span>() : file.spans_of(invoked.a);
+  std::vector<Span> found = is_step ? std::vector<Span>() : file.spans_of(invoked.as<records::Invoked>().operation);
   const bool has_root = !found.empty() && found.front().role == Span::Role::request;
   spans_.push_back({has_root ? found.front() : span_of_operation(file, invoked)});
   if (is_step) {

@@ -65,8 +65,9 @@ void Ribbons::update() {
     std::vector<RibbonPiece>& pieces = pieces_[index(record.node)];
     if (!pieces.empty() && pieces.back().to == Instant::max()) pieces.back().to = record.time;
     if (record.kind == RecordKind::state) {
-      pieces.push_back({record.time, Instant::max(), record.a, ValueType{record.c}, record.id,
-                        run_file::standing_of(file_.info(), record.node, field_, record.a)});
+      const auto state = record.as<records::State>();
+      pieces.push_back({record.time, Instant::max(), state.value, state.type, record.id,
+                        run_file::standing_of(file_.info(), record.node, field_, state.value)});
       isEmpty_ = false;
     }
   }

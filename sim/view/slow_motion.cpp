@@ -28,7 +28,7 @@ Duration typicalDelay(const run_file::RunFile& file) {
   constexpr std::size_t kSample = 2'000;
   for (const run_file::Event& event : file.events(RecordId{1}, kSample))
     if (event.record.kind == RecordKind::delivered)
-      delays.push_back(event.record.time - Instant::nanoseconds(event.record.a));
+      delays.push_back(event.record.time - event.record.as<records::Delivered>().sent);
   if (delays.empty()) return Duration::microseconds(100);
   const auto middle = delays.begin() + static_cast<std::ptrdiff_t>(delays.size() / 2);
   std::nth_element(delays.begin(), middle, delays.end());

@@ -1,5 +1,5 @@
-set(names aims book branches catch_names installation layers manual message_counts order_counts request_counts script
-  settings_matter shared_texts site_copy)
+set(names aims book branches catch_names installation layers manual message_counts order_counts raw_words request_counts
+  script settings_matter shared_texts site_copy)
 if(ORRERY_GUI)
   list(APPEND names archive)
   orrery_tests_need(orrery_window)

@@ -320,9 +320,9 @@ void SpaceTimeView::paintChain(QPainter& painter, const view::TimelineAxis& axis
     painter.setPen(QPen(ink, 2.5 * s));
     if (record.kind == RecordKind::delivered || record.kind == RecordKind::dropped) {
       if (const auto from = yOf(record.peer))
-        painter.drawLine(QPointF(axis.xOf(Instant::nanoseconds(record.a)), *from), at);
+        painter.drawLine(QPointF(axis.xOf(record.as<records::Traffic>().began), *from), at);
     } else if (record.kind == RecordKind::timer_fired || record.kind == RecordKind::synced) {
-      painter.drawLine(QPointF(axis.xOf(Instant::nanoseconds(record.a)), *y), at);
+      painter.drawLine(QPointF(axis.xOf(record.as<records::Traffic>().began), *y), at);
     }
     painter.setBrush(Look::instance().panel());
     painter.drawEllipse(at, 5 * s, 5 * s);

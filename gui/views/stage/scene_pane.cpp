@@ -18,7 +18,7 @@ std::optional<view::Hop> hopOfMessage(const run_file::RunFile& file, const Recor
   return view::Hop{.ends = record.id,
                    .from = record.peer,
                    .to = record.node,
-                   .sent = Instant::nanoseconds(record.a),
+                   .sent = record.as<records::Traffic>().began,
                    .arrives = record.time,
                    .hasFailed = record.kind == RecordKind::dropped || (event && run_file::is_refusal(*event)),
                    .text = std::string(file.name(record.name))};

@@ -112,14 +112,15 @@ void CallLog::end_work(TraceContext span) {
 }
 
 void CallLog::begin_request(const Record& invoked) {
-  Entry& entry = add({.role = Span::Role::request, .node = invoked.node}, invoked.name, {0, invoked.a});
+  Entry& entry = add({.role = Span::Role::request, .node = invoked.node}, invoked.name,
+                     {0, invoked.as<records::Invoked>().operation});
   entry.began_by = invoked.id;
-  requests_.set(static_cast<std::uint64_t>(invoked.a), context_of(entry));
+  requests_.set(static_cast<std::uint64_t>(invoked.as<records::Invoked>().operation), context_of(entry));
 }
 
 // The operation of a step has no span: its attempts stand for it.
 void CallLog::end_request(const Record& ended) {
-  if (const auto request = requests_.take(static_cast<std::uint64_t>(ended.a)))
+  if (const auto request = requests_.take(static_cast<std::uint64_t>(ended.as<records::Completed>().operation)))
     close(*open_entry(*request), ended.kind == RecordKind::ok ? Span::End::ok : Span::End::failed, ended.id);
 }
 

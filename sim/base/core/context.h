@@ -157,7 +157,12 @@ class Context {
   }
   void expose(const Field& field, Duration value) { expose(field, value.nanoseconds()); }
 
-  // Records a domain event.
+  template <class Fields>
+  void record(const EventOf<Fields>& event, const std::type_identity_t<Fields>& fields = {}) {
+    const RecordWords words = fields.words();
+    record(event.name, static_cast<NodeId>(words[0]), words[1], words[2], words[3]);
+  }
+  // For an event whose fields are not declared, such as one that a user's program names.
   virtual void record(Name event, NodeId peer, std::int64_t a = 0, std::int64_t b = 0, std::int64_t c = 0) = 0;
 
   virtual void report_load(const LoadSample& /*sample*/) {}

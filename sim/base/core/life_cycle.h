@@ -8,18 +8,9 @@
 
 namespace orrery::life_cycle {
 
-// Record::c of RecordKind::crashed.
-enum class End : std::uint8_t {
-  crash,   // the machine failed
-  kill,    // the process died
-  stop,    // it drained and exited
-  forced,  // it was still draining when its time ran out
-  error,   // it exited with an error
-};
-
 // Follows the name of the node.
-constexpr std::string_view end_text(std::int64_t end) {
-  switch (static_cast<End>(end)) {
+constexpr std::string_view end_text(End end) {
+  switch (end) {
     case End::kill: return "is killed";
     case End::stop: return "has drained and exits";
     case End::forced: return "is killed before it has drained";
@@ -30,19 +21,26 @@ constexpr std::string_view end_text(std::int64_t end) {
 }
 
 // At the start of the run, before any node starts.
-inline constexpr DomainEvent kStartDelayed{"start_delayed", Tone::plain, Weight::detail, "does not start yet"};
-inline constexpr DomainEvent kStopping{"stopping", Tone::undecided, Weight::story, "begins a graceful shutdown"};
+inline constexpr EventOf<> kStartDelayed{"start_delayed", Tone::plain, Weight::detail, "does not start yet"};
+inline constexpr EventOf<> kStopping{"stopping", Tone::undecided, Weight::story, "begins a graceful shutdown"};
 // The description of these two holds the items "command" and "reason".
-inline constexpr DomainEvent kCommandPostponed{"command_postponed", Tone::undecided, Weight::story,
-                                               "cannot receive an admin command until it runs again"};
-inline constexpr DomainEvent kCommandRejected{"command_rejected", Tone::failing, Weight::story,
-                                              "rejects an admin command"};
-// The node and the peer are the pair with most bytes waiting when the link became saturated. a: the NameId of the
-// link's name, b: its utilisation in percent.
-inline constexpr DomainEvent kLinkSaturated{"link_saturated", Tone::slow, Weight::story,
-                                            "sends to {peer} over the saturated link {link}"};
-inline constexpr DomainEvent kLinkRecovered{"link_recovered", Tone::serving, Weight::story,
-                                            "has spare bandwidth on the link {link} again"};
+inline constexpr EventOf<> kCommandPostponed{"command_postponed", Tone::undecided, Weight::story,
+                                             "cannot receive an admin command until it runs again"};
+inline constexpr EventOf<> kCommandRejected{"command_rejected", Tone::failing, Weight::story,
+                                            "rejects an admin command"};
+
+// The node and the receiver are the pair with most bytes waiting when the link became saturated.
+struct LinkUtilised {
+  NodeId receiver = kNoNode;
+  NameId link = kNoName;
+  std::int64_t utilisation_percent = 0;
+  ORRERY_FIELDS(receiver, link, utilisation_percent, _);
+};
+inline constexpr EventOf<LinkUtilised> kLinkSaturated{"link_saturated", Tone::slow, Weight::story,
+                                                      "sends to {receiver} over the saturated link {link}"};
+inline constexpr EventOf<LinkUtilised> kLinkRecovered{"link_recovered", Tone::serving, Weight::story,
+                                                      "has spare bandwidth on the link {link} again"};
+
 inline constexpr DomainEvent kEvents[] = {kStartDelayed,    kStopping,      kCommandPostponed,
                                           kCommandRejected, kLinkSaturated, kLinkRecovered};
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
 
@@ -21,19 +22,37 @@ struct DomainEvent {
   Name name;
   Tone tone = Tone::plain;
   Weight weight = Weight::story;
-  // How it is told, after the name of its node. {a}, {b}, {c}: the event's numbers; {peer}: its peer, "itself" where
-  // that is the node; {from}: the sender of the message that caused it; {waited}: how long the timer that caused it had
-  // run; {unanswered}: the same of the timeout of an attempt alone. Of a breaker {on}: whom its calls go to, a group or
-  // an endpoint, {slow}: its slow calls, {reached}: which of its rates reached its threshold. {link}: the link that
-  // `a` names. Choices, plurals and parts that can be left out: parts/kit/phrase_text.h. Three gaps also declare a meaning,
-  // for tracing requests: {op} is `a` as the number of an operation, {version} is `c` as a version of entity `b`,
-  // {next} is the peer as the next hop. {a:ms}, {a:ns} and {a:bytes} write a number of that unit readably.
+  // How it is told, after the name of its node. {FIELD}: one of its fields; a node is "itself" where that is the node
+  // of the event. {FIELD:ms} and {FIELD:bytes} write a number of that unit readably. A LogPlace gives {partition} and
+  // {offset}. An event without declared fields has {peer}, {a}, {b} and {c}. {from}: the sender of the message that
+  // caused it; {waited}: how long the timer that caused it had run; {unanswered}: the same of the timeout of an attempt
+  // alone. Of a breaker {on}: whom its calls go to, a group or an endpoint, {slow}: its slow calls, {reached}: which of
+  // its rates reached its threshold. Choices, plurals and parts that can be left out: parts/kit/phrase_text.h.
+  // Three gaps also tie the event to a request's trace: {operation}, {version} of the field `key`, and a {next} hop.
   std::string_view told = {};
   bool is_of_group = false;  // the sentence follows the name of the node's group
+  const FieldList* fields = nullptr;  // of an EventOf
 
   constexpr operator Name() const { return name; }
   constexpr NameId id() const { return name.id(); }
   constexpr std::string_view text() const { return name.text(); }
+  constexpr bool is(const Record& record) const { return record.name == id() && record.kind == RecordKind::event; }
+};
+
+// A domain event with named fields. A node gives them to Context::record, and a reader gets the same type.
+template <HasFields F = NoFields>
+struct EventOf : DomainEvent {
+  using Fields = F;
+
+  constexpr EventOf(Name event, Tone its_tone, Weight its_weight, std::string_view sentence, bool of_group = false)
+      : DomainEvent{event, its_tone, its_weight, sentence, of_group, &kFieldsOf<F>} {}
+
+  // Nothing if the Record is not of this event.
+  constexpr std::optional<F> in(const Record& record) const {
+    return is(record) ? std::optional(record.as<F>()) : std::nullopt;
+  }
+  // The Record is known to be of this event, or of one with the same fields.
+  constexpr F of(const Record& record) const { return record.as<F>(); }
 };
 
 // How a node stands while a field has a word as its value; it decides colour and sign on every picture. Of several

@@ -2,6 +2,8 @@
 // the Records are those of its owner.
 #pragma once
 
+#include <cstdint>
+
 #include "base/core/observed.h"
 
 namespace orrery::resources {
@@ -9,15 +11,33 @@ namespace orrery::resources {
 // A running process is sampled at each multiple of this, and at the end of the run.
 inline constexpr Duration kSampleInterval = Duration::milliseconds(500);
 
-// Once in each period whose quota runs out. a: the nanoseconds until the period ends, b: the jobs that stand still.
-inline constexpr DomainEvent kThrottled{"cpu_throttled", Tone::slow, Weight::detail,
-                                        "has used up its CPU quota, and stands still for {a:ns}"};
-// a: the bytes in use, b: the limit, c: the requests in memory.
-inline constexpr DomainEvent kOutOfMemory{"out_of_memory", Tone::down, Weight::story,
-                                          "exceeds its memory limit of {b:bytes}"};
-// Since the previous sample; also when a process ends. a: the CPU time in nanoseconds, b: the CPU time that cores and
-// limit allowed (0 without either), c: the periods of the quota in which the process had work.
-inline constexpr DomainEvent kCpuSampled{"cpu_sampled", Tone::plain, Weight::detail, "has used {a:ns} of CPU time"};
+struct CpuThrottled {
+  Duration pause = {};    // until the period ends
+  std::int64_t jobs = 0;  // that stand still
+  ORRERY_FIELDS(_, pause, jobs, _);
+};
+// Once in each period whose quota runs out.
+inline constexpr EventOf<CpuThrottled> kThrottled{"cpu_throttled", Tone::slow, Weight::detail,
+                                                  "has used up its CPU quota, and stands still for {pause}"};
+
+struct OutOfMemory {
+  std::int64_t used_bytes = 0, limit_bytes = 0;
+  std::int64_t requests = 0;  // in memory, including a consumer's events
+  ORRERY_FIELDS(_, used_bytes, limit_bytes, requests);
+};
+inline constexpr EventOf<OutOfMemory> kOutOfMemory{"out_of_memory", Tone::down, Weight::story,
+                                                   "exceeds its memory limit of {limit_bytes:bytes}"};
+
+// Since the previous sample.
+struct CpuSampled {
+  Duration cpu_time = {};
+  Duration allowed_cpu_time = {};  // by the cores and the limit; 0 without either
+  std::int64_t periods = 0;        // of the quota, in which the process had work
+  ORRERY_FIELDS(_, cpu_time, allowed_cpu_time, periods);
+};
+// Also when a process ends.
+inline constexpr EventOf<CpuSampled> kCpuSampled{"cpu_sampled", Tone::plain, Weight::detail,
+                                                 "has used {cpu_time} of CPU time"};
 
 // From the start of a process, if they are bounded.
 inline constexpr Field kCpuCapacity{"cpu_capacity_millicores"};

@@ -89,21 +89,22 @@ void write_edn(const ExportedRun& run, const TextOutput& out) {
     const auto operation = open.find({at.node, number});
     if (operation == open.end()) return;
     if (const auto process = processes.end(at.node, number, goes_on))
-      write(at, type, *process, operation->second, type == "ok" ? at.c : operation->second.value);
+      write(at, type, *process, operation->second, type == "ok" ? at.as<records::Completed>().value : operation->second.value);
     open.erase(operation);
   };
   for_each_event(run, [&](const run_file::Event& event) {
     const Record& record = event.record;
     switch (record.kind) {
       case RecordKind::invoked: {
-        const Open operation{record.name, record.b, record.c};
-        open[{record.node, record.a}] = operation;
-        write(record, "invoke", processes.begin(record.node, record.a), operation, record.c);
+        const auto invoked = record.as<records::Invoked>();
+        const Open operation{record.name, invoked.key, invoked.value};
+        open[{record.node, invoked.operation}] = operation;
+        write(record, "invoke", processes.begin(record.node, invoked.operation), operation, invoked.value);
         break;
       }
-      case RecordKind::ok: end(record, record.a, "ok", true); break;
-      case RecordKind::failed: end(record, record.a, "fail", true); break;
-      case RecordKind::info: end(record, record.a, "info", false); break;
+      case RecordKind::ok: end(record, record.as<records::Completed>().operation, "ok", true); break;
+      case RecordKind::failed: end(record, record.as<records::Completed>().operation, "fail", true); break;
+      case RecordKind::info: end(record, record.as<records::Completed>().operation, "info", false); break;
       case RecordKind::crashed:
         for (const std::int64_t number : processes.open_of(record.node)) end(record, number, "info", false);
         break;

@@ -95,7 +95,7 @@ class TraceWriter {
           if (of.first == record.node) say(spoken, {}, now_);
         return instant(event);
       case RecordKind::state: state(record); break;
-      case RecordKind::invoked: open_[{record.node, record.a}] = record; break;
+      case RecordKind::invoked: open_[{record.node, record.as<records::OfOperation>().operation}] = record; break;
       case RecordKind::ok:
       case RecordKind::failed:
       case RecordKind::info: operation(record); break;
@@ -106,7 +106,7 @@ class TraceWriter {
   // An arrow binds to the slice that is open at its end.
   void delivered(const run_file::Event& event) {
     const Record& record = event.record;
-    const Instant sent = Instant::nanoseconds(record.a);
+    const Instant sent = record.as<records::Traffic>().began;
     const std::string_view name = file_.name(record.name);
     if (is_new_moment(record.peer, sent)) moment(record.peer, sent, fmt::format("sends {}", name));
     arrow('s', record, record.peer, sent);
@@ -141,25 +141,25 @@ class TraceWriter {
   }
 
   void state(const Record& record) {
-    const auto type = ValueType{record.c};
+    const auto [value, previous, type] = record.as<records::State>();
     if (const auto spoken = spoken_.find({record.node, record.name}); spoken != spoken_.end())
-      say(spoken->second, state_text(file_.info(), record.a, type), record.time);
+      say(spoken->second, state_text(file_.info(), value, type), record.time);
     else if (type == ValueType::integer)
       add(fmt::format(R"("ph":"C","name":{},"pid":1,"tid":{},"ts":{},"args":{{"value":{}}})",
                       json_text(fmt::format("{} {}", file_.node_name(record.node), file_.name(record.name))),
-                      index(record.node), micros(record.time), record.a));
+                      index(record.node), micros(record.time), value));
   }
 
   void operation(const Record& record) {
-    const auto begun = open_.find({record.node, record.a});
+    const auto begun = open_.find({record.node, record.as<records::OfOperation>().operation});
     if (begun == open_.end()) return;
     const Record& first = begun->second;
     // Operations of one client overlap, so they are asynchronous slices. Perfetto groups those by name, not by thread.
     const std::string name = fmt::format("{} {}", file_.node_name(record.node), file_.name(first.name));
     const std::string slice = fmt::format(R"("cat":"operation","name":{},"id":{},"pid":1,"tid":{})", json_text(name),
                                           static_cast<std::uint64_t>(first.id), index(record.node));
-    add(fmt::format(R"("ph":"b",{},"ts":{},"args":{{"key":{},"outcome":"{}"}})", slice, micros(first.time), first.b,
-                    record_kind_text(record.kind)));
+    add(fmt::format(R"("ph":"b",{},"ts":{},"args":{{"key":{},"outcome":"{}"}})", slice, micros(first.time),
+                    first.as<records::Invoked>().key, record_kind_text(record.kind)));
     add(fmt::format(R"("ph":"e",{},"ts":{})", slice, micros(record.time)));
     open_.erase(begun);
   }

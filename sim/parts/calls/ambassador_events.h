@@ -1,5 +1,4 @@
-// What an ambassador shows of itself, beside what it shows as one who calls (parts/calls/call_events.h). In every event
-// a is the number of the client's operation and c that client, where nothing else is said.
+// What an ambassador shows of itself, beside what it shows as one who calls (parts/calls/call_events.h).
 #pragma once
 
 #include <cstddef>
@@ -22,29 +21,50 @@ inline constexpr Field kTimedOut{"requests_timed_out"};
 inline constexpr Field kOverflowed{"requests_overflowed"};
 inline constexpr Field kHealthyEndpoints{"healthy_endpoints"};
 
-// The access log. A request came in; peer: from whom.
-inline constexpr DomainEvent kAccepted{"accepted", Tone::plain, Weight::detail,
-                                       "accepts {peer}'s request for operation {op}"};
-// It is given on; peer: from whom it is, b: how long it was held here, in nanoseconds.
-inline constexpr DomainEvent kForwarded{"forwarded", Tone::plain, Weight::detail,
-                                        "forwards {peer}'s request for operation {op}"};
-// Its end, which is answered at the same instant: one of these for each kAccepted. peer: the endpoint whose answer
-// ended it, or none; b: attempts made; c: how long it was here, in nanoseconds.
+struct RequestAccepted {
+  NodeId caller = kNoNode;
+  OperationNumber operation = 0;
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(caller, operation, _, client);
+};
+// The access log begins here: a request came in.
+inline constexpr EventOf<RequestAccepted> kAccepted{"accepted", Tone::plain, Weight::detail,
+                                                    "accepts {caller}'s request for operation {operation}"};
+
+struct RequestForwarded {
+  NodeId caller = kNoNode;
+  OperationNumber operation = 0;
+  Duration delay = {};  // how long the proxy held the request
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(caller, operation, delay, client);
+};
+inline constexpr EventOf<RequestForwarded> kForwarded{"forwarded", Tone::plain, Weight::detail,
+                                                      "forwards {caller}'s request for operation {operation}"};
+
+// A request's end, which is answered at the same instant. There is one for each kAccepted.
+struct ProxyResponse {
+  NodeId endpoint = kNoNode;  // whose answer ended the request, or none
+  OperationNumber operation = 0;
+  std::int64_t attempts = 0;
+  Duration duration = {};  // at the proxy
+  ORRERY_FIELDS(endpoint, operation, attempts, duration);
+};
 // well
-inline constexpr DomainEvent kAnswered{"proxy_answered", Tone::plain, Weight::detail,
-                                       "responds to operation {op} after {b} attempt{s}"};
+inline constexpr EventOf<ProxyResponse> kAnswered{"proxy_answered", Tone::plain, Weight::detail,
+                                                  "responds to operation {operation} after {attempts} attempt{s}"};
 // 500 or 503: the endpoints failed it, or there are none
-inline constexpr DomainEvent kProxyFailed{"proxy_failed", Tone::failing, Weight::detail,
-                                          "fails operation {op} after {b} attempt{s}"};
+inline constexpr EventOf<ProxyResponse> kProxyFailed{"proxy_failed", Tone::failing, Weight::detail,
+                                                     "fails operation {operation} after {attempts} attempt{s}"};
 // 504: the route's timeout, or the last attempt's
-inline constexpr DomainEvent kProxyTimedOut{"proxy_timed_out", Tone::failing, Weight::detail,
-                                            "fails operation {op}: timed out after {b} attempt{s}"};
+inline constexpr EventOf<ProxyResponse> kProxyTimedOut{
+    "proxy_timed_out", Tone::failing, Weight::detail,
+    "fails operation {operation}: timed out after {attempts} attempt{s}"};
 // 503: a limit or a policy turned it away
-inline constexpr DomainEvent kProxyOverflowed{"proxy_overflowed", Tone::failing, Weight::detail,
-                                              "rejects operation {op}: limit reached"};
+inline constexpr EventOf<ProxyResponse> kProxyOverflowed{"proxy_overflowed", Tone::failing, Weight::detail,
+                                                         "rejects operation {operation}: limit reached"};
 
 // Those ends, and the fields that count them, in the same order.
-inline constexpr DomainEvent kEnds[] = {kAnswered, kProxyFailed, kProxyTimedOut, kProxyOverflowed};
+inline constexpr EventOf<ProxyResponse> kEnds[] = {kAnswered, kProxyFailed, kProxyTimedOut, kProxyOverflowed};
 inline constexpr std::size_t kWaysToEnd = std::size(kEnds);
 inline constexpr Field kCounts[kWaysToEnd] = {kOk, kFailed, kTimedOut, kOverflowed};
 // Which of kEnds the Record is; nothing where it is none.
@@ -62,17 +82,21 @@ using calls::kPoliciesSet;
 // How often since it started; shown from the first time on.
 using orrery::kUpdatesRejected;
 
-// Endpoints, in peer. They begin as members in good health.
+// Endpoints begin as members in good health.
 using calls::kEndpointAdded;
 using calls::kEndpointRemoved;
 using orrery::kCheckFailed;
 using orrery::kCheckPassed;
 
-// a: the weight by which it gets its share of the calls from now on.
-inline constexpr DomainEvent kEndpointWeightSet{"endpoint_weight_set", Tone::plain, Weight::story,
-                                                "sets the load-balancing weight of {peer} to {a}"};
+struct EndpointWeightSet {
+  NodeId endpoint = kNoNode;
+  std::int64_t weight = 0;  // decides its share of the calls from now on
+  ORRERY_FIELDS(endpoint, weight, _, _);
+};
+inline constexpr EventOf<EndpointWeightSet> kEndpointWeightSet{
+    "endpoint_weight_set", Tone::plain, Weight::story, "sets the load-balancing weight of {endpoint} to {weight}"};
 
-// An operator's orders (faults/configuration.h); peer: which endpoint.
+// An operator's orders (faults/configuration.h). The subject is the endpoint.
 inline constexpr Name kAddEndpoint{"add-endpoint"};
 inline constexpr Name kRemoveEndpoint{"remove-endpoint"};
 inline constexpr Name kSetEndpointWeight{"set-endpoint-weight"};  // value: its weight from now on

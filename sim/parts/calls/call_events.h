@@ -1,7 +1,7 @@
-// What those who call services show of their calls. In every event a is the number of the client's operation that the
-// call is made for, and c, where nothing else is said, that client.
+// What those who call services show of their calls. `client` and `operation` are those that a call is made for.
 #pragma once
 
+#include <cstdint>
 #include <initializer_list>
 #include <string_view>
 #include <vector>
@@ -10,111 +10,218 @@
 #include "parts/calls/breaker/breaker_events.h"
 #include "parts/kit/client_records.h"
 
+namespace orrery {
+enum class OutlierReason : std::uint8_t;
+}  // namespace orrery
+
 namespace orrery::calls {
 
-// An attempt is sent. peer: to whom, b: which attempt of its call it is, from 1.
-inline constexpr DomainEvent kAttempted{"attempted", Tone::plain, Weight::detail,
-                                        "sends operation {op} to {next}: attempt {b}"};
-// An attempt that has no answer yet sends a further try. peer: to whom, b: which attempt it belongs to.
-inline constexpr DomainEvent kHedged{"hedged", Tone::undecided, Weight::detail,
-                                     "hedges operation {op} to {peer}: attempt {b} has no response yet"};
-// The one that was asked named another. peer: who is asked now, b: which attempt this belongs to.
-inline constexpr DomainEvent kRedirected{"redirected", Tone::plain, Weight::detail,
-                                         "follows a redirect to {peer} for operation {op}[: {from} is not the leader]"};
-// No further attempt is made, and the call has failed unless a fallback follows. peer: who was asked last, b: attempts
-// made, those that a policy refused included; 0: it was too late for any. c: 1 where it may have taken effect.
-inline constexpr DomainEvent kGaveUp{
+// A CallAttempt whose target is the next hop of a trace.
+struct Attempted {
+  NodeId next = kNoNode;
+  OperationNumber operation = 0;
+  std::int64_t attempt = 0;  // of its call, from 1
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(next, operation, attempt, client);
+};
+// An attempt is sent.
+inline constexpr EventOf<Attempted> kAttempted{"attempted", Tone::plain, Weight::detail,
+                                               "sends operation {operation} to {next}: attempt {attempt}"};
+// An attempt that has no answer yet sends a further try.
+inline constexpr EventOf<CallAttempt> kHedged{
+    "hedged", Tone::undecided, Weight::detail,
+    "hedges operation {operation} to {target}: attempt {attempt} has no response yet"};
+// The one that was asked named another, `target`, which is asked now.
+inline constexpr EventOf<CallAttempt> kRedirected{
+    "redirected", Tone::plain, Weight::detail,
+    "follows a redirect to {target} for operation {operation}[: {from} is not the leader]"};
+
+struct GaveUp {
+  NodeId target = kNoNode;  // who was asked last
+  OperationNumber operation = 0;
+  std::int64_t attempts = 0;  // including those that a policy refused; 0: it was too late for any
+  bool is_in_doubt = false;   // the call may have taken effect
+  ORRERY_FIELDS(target, operation, attempts, is_in_doubt);
+};
+// No further attempt is made, and the call has failed unless a fallback follows.
+inline constexpr EventOf<GaveUp> kGaveUp{
     "gave_up", Tone::failing, Weight::detail,
-    "gives up on operation {op} after {b} attempt{s}[; the last had no response within {unanswered}]"};
-// A fallback answers in place of the target. b: attempts made.
-inline constexpr DomainEvent kFellBack{"fell_back", Tone::undecided, Weight::detail,
-                                       "uses the fallback for operation {op} after {b} attempt{s}"};
+    "gives up on operation {operation} after {attempts} attempt{s}[; the last had no response within {unanswered}]"};
+
+struct FallbackUsed {
+  OperationNumber operation = 0;
+  std::int64_t attempts = 0;
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(_, operation, attempts, client);
+};
+// A fallback answers in place of the target.
+inline constexpr EventOf<FallbackUsed> kFellBack{
+    "fell_back", Tone::undecided, Weight::detail,
+    "uses the fallback for operation {operation} after {attempts} attempt{s}"};
 // Of a client: its operation ends ok, with a fallback for a part of the answer. It comes right before the operation's
 // `ok`.
-inline constexpr DomainEvent kPartAnswered{client_history::kFallbackUsed, Tone::undecided, Weight::detail,
-                                           "completes operation {op} with a degraded (fallback) response"};
+inline constexpr EventOf<FallbackUsed> kPartAnswered{
+    client_history::kFallbackUsed, Tone::undecided, Weight::detail,
+    "completes operation {operation} with a degraded (fallback) response"};
 
 // As kBreakerRefused, by another policy of the caller's own.
-inline constexpr DomainEvent kThrottleRefused{"throttle_refused", Tone::failing, Weight::detail,
-                                              "rejects attempt {b} of operation {op}: adaptive throttling"};
-inline constexpr DomainEvent kRateLimitRefused{"rate_limit_refused", Tone::failing, Weight::detail,
-                                               "rejects attempt {b} of operation {op}: rate limit exceeded"};
+inline constexpr EventOf<CallAttempt> kThrottleRefused{
+    "throttle_refused", Tone::failing, Weight::detail,
+    "rejects attempt {attempt} of operation {operation}: adaptive throttling"};
+inline constexpr EventOf<CallAttempt> kRateLimitRefused{
+    "rate_limit_refused", Tone::failing, Weight::detail,
+    "rejects attempt {attempt} of operation {operation}: rate limit exceeded"};
 // at once, or after it had waited
-inline constexpr DomainEvent kBulkheadRefused{"bulkhead_refused", Tone::failing, Weight::detail,
-                                              "rejects attempt {b} of operation {op}: the bulkhead is full"};
+inline constexpr EventOf<CallAttempt> kBulkheadRefused{
+    "bulkhead_refused", Tone::failing, Weight::detail,
+    "rejects attempt {attempt} of operation {operation}: the bulkhead is full"};
 // of a proxy: at once, or after it had waited
-inline constexpr DomainEvent kLimitRefused{
+inline constexpr EventOf<CallAttempt> kLimitRefused{
     "limit_refused", Tone::failing, Weight::detail,
-    "rejects attempt {b} of operation {op}: connection or request limit reached"};
+    "rejects attempt {attempt} of operation {operation}: connection or request limit reached"};
 // every instance is out of order
-inline constexpr DomainEvent kNoHost{"no_host", Tone::failing, Weight::detail,
-                                     "has no healthy host for attempt {b} of operation {op}"};
-// In its place if the endpoint list of a supervised group is empty. peer: the first node of that group.
-inline constexpr DomainEvent kNoEndpoint{"no_endpoint", Tone::failing, Weight::detail,
-                                         "knows no ready instance for attempt {b} of operation {op}"};
-// The called instance has no connection left. peer: that instance.
-inline constexpr DomainEvent kTooManyConnections{"too_many_connections", Tone::failing, Weight::detail,
-                                                 "gets no connection for operation {op}: {peer} is at max_connections"};
-// Of a server with max_connections. peer: that server, a: connections opened, or closed if negative, b: its new total.
-inline constexpr DomainEvent kConnectionsChanged{"connections_changed", Tone::plain, Weight::detail,
-                                                 "changes its connections to {peer} by {a}, which now has {b} open"};
-// An attempt waits at a rate limit, a bulkhead or a proxy's limits; told once where it waits at several. b: which
-// attempt it is.
-inline constexpr DomainEvent kQueued{"queued", Tone::plain, Weight::detail,
-                                     "queues attempt {b} of operation {op} at a rate or concurrency limit"};
-// The attempt joins the queue of host_limit. b: the length of that queue, including the attempt.
-inline constexpr DomainEvent kAwaitingHost{"awaiting_host", Tone::undecided, Weight::detail,
-                                           "holds operation {op} until a host has room: it is number {b} in the queue"};
-// A retry that all else allows is within the retry budget: it counts as under way from now on. Or it is beyond. peer:
-// who was asked last, b: attempts made.
-inline constexpr DomainEvent kRetryAdmitted{"retry_admitted", Tone::plain, Weight::detail,
-                                            "schedules a retry of operation {op} within the retry budget"};
-inline constexpr DomainEvent kBudgetRefused{"budget_refused", Tone::failing, Weight::detail,
-                                            "does not retry operation {op}: the retry budget is exhausted"};
-// An attempt has timed out, but its thread still waits. peer: the called instance, b: the attempt.
-inline constexpr DomainEvent kThreadBlocked{
+inline constexpr EventOf<CallAttempt> kNoHost{"no_host", Tone::failing, Weight::detail,
+                                              "has no healthy host for attempt {attempt} of operation {operation}"};
+// In its place if the endpoint list of a supervised group is empty. `target` is the first node of that group.
+inline constexpr EventOf<CallAttempt> kNoEndpoint{
+    "no_endpoint", Tone::failing, Weight::detail,
+    "knows no ready instance for attempt {attempt} of operation {operation}"};
+// An attempt waits at a rate limit, a bulkhead or a proxy's limits; told once where it waits at several.
+inline constexpr EventOf<CallAttempt> kQueued{
+    "queued", Tone::plain, Weight::detail,
+    "queues attempt {attempt} of operation {operation} at a rate or concurrency limit"};
+
+struct TooManyConnections {
+  NodeId target = kNoNode;
+  OperationNumber operation = 0;
+  ORRERY_FIELDS(target, operation, _, _);
+};
+// The called instance has no connection left.
+inline constexpr EventOf<TooManyConnections> kTooManyConnections{
+    "too_many_connections", Tone::failing, Weight::detail,
+    "gets no connection for operation {operation}: {target} is at max_connections"};
+
+struct ConnectionsChanged {
+  NodeId server = kNoNode;
+  std::int64_t change = 0;  // connections opened, or closed if negative
+  std::int64_t total = 0;   // the server's, after the change
+  ORRERY_FIELDS(server, change, total, _);
+};
+// Of a server with max_connections.
+inline constexpr EventOf<ConnectionsChanged> kConnectionsChanged{
+    "connections_changed", Tone::plain, Weight::detail,
+    "changes its connections to {server} by {change}, which now has {total} open"};
+
+struct AwaitingHost {
+  OperationNumber operation = 0;
+  std::int64_t queue_length = 0;  // including the attempt
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(_, operation, queue_length, client);
+};
+// The attempt joins the queue of host_limit.
+inline constexpr EventOf<AwaitingHost> kAwaitingHost{
+    "awaiting_host", Tone::undecided, Weight::detail,
+    "holds operation {operation} until a host has room: it is number {queue_length} in the queue"};
+
+// A retry that all else allows is within the retry budget: it counts as under way from now on. Or it is beyond.
+// `target` and `attempt` are those of the last attempt.
+inline constexpr EventOf<CallAttempt> kRetryAdmitted{
+    "retry_admitted", Tone::plain, Weight::detail,
+    "schedules a retry of operation {operation} within the retry budget"};
+inline constexpr EventOf<CallAttempt> kBudgetRefused{
+    "budget_refused", Tone::failing, Weight::detail,
+    "does not retry operation {operation}: the retry budget is exhausted"};
+// An attempt has timed out, but its thread still waits.
+inline constexpr EventOf<CallAttempt> kThreadBlocked{
     "thread_blocked", Tone::failing, Weight::detail,
-    "cannot interrupt attempt {b} of operation {op}: it has timed out, but a thread still waits for {peer}"};
-// Such a call returns to the caller's own thread. b: the timeout in nanoseconds.
-inline constexpr DomainEvent kThreadUnblocked{"thread_unblocked", Tone::plain, Weight::detail,
-                                              "continues operation {op}: its timed-out call to {peer} has returned"};
-// The cache answers; nothing is asked. b: how old the answer is, in nanoseconds.
-inline constexpr DomainEvent kCacheHit{"cache_hit", Tone::plain, Weight::detail,
-                                       "serves operation {op} from its cache"};
+    "cannot interrupt attempt {attempt} of operation {operation}: it has timed out, but a thread still waits for "
+    "{target}"};
 
-// Of a host among those that are called. peer: the host, a: an OutlierReason, b: how many are ejected now.
-inline constexpr DomainEvent kHostEjected{
+struct ThreadUnblocked {
+  NodeId target = kNoNode;
+  OperationNumber operation = 0;
+  Duration timeout = {};
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(target, operation, timeout, client);
+};
+// Such a call returns to the caller's own thread.
+inline constexpr EventOf<ThreadUnblocked> kThreadUnblocked{
+    "thread_unblocked", Tone::plain, Weight::detail,
+    "continues operation {operation}: its timed-out call to {target} has returned"};
+
+struct CacheHit {
+  OperationNumber operation = 0;
+  Duration age = {};  // of the answer
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(_, operation, age, client);
+};
+// The cache answers; nothing is asked.
+inline constexpr EventOf<CacheHit> kCacheHit{"cache_hit", Tone::plain, Weight::detail,
+                                             "serves operation {operation} from its cache"};
+
+// Of a host among those that are called.
+struct EjectionChanged {
+  NodeId host = kNoNode;
+  OutlierReason reason = {};
+  std::int64_t ejected = 0;  // hosts, after the change
+  ORRERY_FIELDS(host, reason, ejected, _);
+};
+inline constexpr EventOf<EjectionChanged> kHostEjected{
     "host_ejected", Tone::failing, Weight::story,
-    "ejects {peer}[: {a|too many consecutive failures|success rate far below the "
-    "other hosts|failure percentage too high|||max_fails is reached|until its trial request succeeds}]"};
-inline constexpr DomainEvent kHostRestored{"host_restored", Tone::serving, Weight::story,
-                                           "returns {peer} to load balancing[: {a||||the ejection time has elapsed|a "
-                                           "health check passed||its trial request succeeded}]"};
-// The caller follows a change of the endpoint list, and forgets what it knew of the host. peer: the host.
-inline constexpr DomainEvent kHostListed{"host_listed", Tone::serving, Weight::detail,
-                                         "finds {peer} on the endpoint list"};
-inline constexpr DomainEvent kHostUnlisted{"host_unlisted", Tone::plain, Weight::detail,
-                                           "no longer finds {peer} on the endpoint list"};
-// So few hosts are in order that all are called again, or no longer. peer: an instance of the group, a: hosts in order,
-// b: of how many.
-inline constexpr DomainEvent kPanicBegan{"panic_began", Tone::failing, Weight::story,
-                                         "enters panic mode and uses all hosts: only {a} of {b} healthy"};
-inline constexpr DomainEvent kPanicEnded{"panic_ended", Tone::serving, Weight::story,
-                                         "leaves panic mode: {a} of {b} healthy"};
+    "ejects {host}[: {reason|too many consecutive failures|success rate far below the other hosts|failure percentage "
+    "too high|||max_fails is reached|until its trial request succeeds}]"};
+inline constexpr EventOf<EjectionChanged> kHostRestored{
+    "host_restored", Tone::serving, Weight::story,
+    "returns {host} to load balancing[: {reason||||the ejection time has elapsed|a health check passed||its trial "
+    "request succeeded}]"};
 
-// The policies that calls begun from now on go by. a: the route's timeout in nanoseconds (0: none), b: attempts at
-// most, the first included; c: 0 when it starts, 1 when an operator has set them, and on top kBreakerChanged and
-// kBudgetChanged where the settings of the breaker and those of the retry budget are then not those it started with.
+struct OfEndpoint {
+  NodeId endpoint = kNoNode;
+  ORRERY_FIELDS(endpoint, _, _, _);
+};
+// The caller follows a change of the endpoint list, and forgets what it knew of the host.
+inline constexpr EventOf<OfEndpoint> kHostListed{"host_listed", Tone::serving, Weight::detail,
+                                                 "finds {endpoint} on the endpoint list"};
+inline constexpr EventOf<OfEndpoint> kHostUnlisted{"host_unlisted", Tone::plain, Weight::detail,
+                                                   "no longer finds {endpoint} on the endpoint list"};
+
+struct PanicChanged {
+  NodeId target = kNoNode;  // an instance of the group
+  std::int64_t healthy = 0;
+  std::int64_t hosts = 0;
+  ORRERY_FIELDS(target, healthy, hosts, _);
+};
+// So few hosts are in order that all are called again, or no longer.
+inline constexpr EventOf<PanicChanged> kPanicBegan{
+    "panic_began", Tone::failing, Weight::story,
+    "enters panic mode and uses all hosts: only {healthy} of {hosts} healthy"};
+inline constexpr EventOf<PanicChanged> kPanicEnded{"panic_ended", Tone::serving, Weight::story,
+                                                   "leaves panic mode: {healthy} of {hosts} healthy"};
+
+// The settings of the breaker, or of the retry budget, are not those that the node started with.
 inline constexpr std::int64_t kBreakerChanged = 2;
 inline constexpr std::int64_t kBudgetChanged = 4;
-inline constexpr DomainEvent kPoliciesSet{"policies_set", Tone::plain, Weight::detail,
-                                          "applies its policies: at most {b} attempt{s} per request"};
+
+struct PoliciesSet {
+  Duration timeout = {};          // of the route; 0: none
+  std::int64_t max_attempts = 0;  // including the first
+  std::int64_t change = 0;        // 0 at the start; after an update 1, plus kBreakerChanged and kBudgetChanged
+  ORRERY_FIELDS(_, timeout, max_attempts, change);
+};
+// The policies that calls begun from now on go by.
+inline constexpr EventOf<PoliciesSet> kPoliciesSet{
+    "policies_set", Tone::plain, Weight::detail, "applies its policies: at most {max_attempts} attempt{s} per request"};
+
+struct OldPoliciesUsed {
+  OperationNumber operation = 0;
+  ORRERY_FIELDS(_, operation, _, _);
+};
 // Directly before an attempt or refusal of a call that began before an update. Proxies do not record it.
-inline constexpr DomainEvent kOldPoliciesUsed{"old_policies_used", Tone::plain, Weight::detail,
-                                              "continues operation {op} under its previous policies"};
+inline constexpr EventOf<OldPoliciesUsed> kOldPoliciesUsed{
+    "old_policies_used", Tone::plain, Weight::detail, "continues operation {operation} under its previous policies"};
 // They contradict one another: those before are kept.
-inline constexpr DomainEvent kPoliciesRefused{"policies_refused", Tone::plain, Weight::story,
-                                              "rejects the configuration update: conflicting policies"};
+inline constexpr EventOf<> kPoliciesRefused{"policies_refused", Tone::plain, Weight::story,
+                                            "rejects the configuration update: conflicting policies"};
 
 inline constexpr Name kTimeout{"timeout"};    // of an attempt, or the deadline of its call where that is earlier
 inline constexpr Name kPause{"retry-pause"};  // before a further attempt

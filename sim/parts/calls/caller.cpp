@@ -154,7 +154,7 @@ bool Caller::answer_from_cache(Context& ctx, const CallRequest& request, std::ui
   // An entry from before the run holds a key's value, which is no response to a query of several keys.
   const Name what = request.operation.what;
   if (kept->age > ctx.clock().since_start() && is_query(what) && what != client_history::kGet) return false;
-  ctx.record(kCacheHit, kNoNode, request.origin.operation, kept->age.nanoseconds(), index(request.origin.client));
+  ctx.record(kCacheHit, {.operation = request.origin.operation, .age = kept->age, .client = request.origin.client});
   owner_.on_call_end(ctx, ticket, {.is_ok = true, .is_full = true, .result = kept->value});
   return true;
 }

@@ -35,6 +35,7 @@
 #include "base/core/slab.h"
 #include "base/core/span.h"
 #include "parts/calls/breaker/breaker_board.h"
+#include "parts/calls/call_events.h"
 #include "parts/calls/call_stack.h"
 #include "parts/calls/endpoint_watch.h"
 #include "parts/calls/tcp_connect.h"
@@ -280,7 +281,8 @@ class Caller {
   std::optional<HostId> pick_ready_host(Context& ctx, const Open& call);
   Passage pass_rate_limit(Context& ctx, std::uint32_t slot);
   Passage pass_bulkhead(Context& ctx, std::uint32_t slot);
-  void refuse(Context& ctx, std::uint32_t slot, Name refusal, Failure failure = Failure::overflow);
+  void refuse(Context& ctx, std::uint32_t slot, EventOf<calls::CallAttempt> refusal,
+              Failure failure = Failure::overflow);
   // Back out of the gates passed, the innermost first, until so many are left; without an outcome nothing was sent.
   void leave_gates(Context& ctx, Open& call, std::size_t left, std::optional<AttemptOutcome> outcome);
   void tell_breaker(Context& ctx, Open& call, std::optional<AttemptOutcome> outcome);

@@ -78,7 +78,7 @@ void Caller::on_connect_timer(Context& ctx, std::uint32_t slot, TimerId timer) {
   one.connect_timer = {};
   if (is_too_late(ctx, call)) return on_attempt_timer(ctx, slot);
   if (one.is_refused) {
-    ctx.record(calls::kTooManyConnections, node_of(one.host), call.request.origin.operation);
+    ctx.record(calls::kTooManyConnections, {.target = node_of(one.host), .operation = call.request.origin.operation});
     return fail_connection(ctx, slot, one, {{}, Failure::connect_failure, false, calls::kTooManyConnections});
   }
   if (one.tcp.has_timed_out(ctx.clock())) return fail_connection(ctx, slot, one, {{}, Failure::connect_timeout});

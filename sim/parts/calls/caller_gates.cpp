@@ -26,7 +26,7 @@ std::optional<bool> counts_as_failed(const std::optional<FailureSet>& on, std::o
   return !on || on->has(failure);
 }
 
-Name refusal_of(Gate gate) {
+EventOf<CallAttempt> refusal_of(Gate gate) {
   switch (gate) {
     case Gate::breaker: return kBreakerRefused;
     case Gate::adaptive_throttle: return kThrottleRefused;
@@ -125,7 +125,7 @@ void Caller::begin_wait(Context& ctx, Open& call, Stage where, Name what) {
   log_wait(ctx, call, what);
   const Origin& origin = call.request.origin;
   if (!std::exchange(call.has_waited, true))
-    ctx.record(kQueued, kNoNode, origin.operation, call.attempt, index(origin.client));
+    ctx.record(kQueued, {.operation = origin.operation, .attempt = call.attempt, .client = origin.client});
 }
 
 void Caller::on_wait_over(Context& ctx, std::uint32_t slot) {
@@ -148,29 +148,29 @@ void Caller::on_wait_over(Context& ctx, std::uint32_t slot) {
   pass_gates(ctx, slot);
 }
 
-void Caller::refuse(Context& ctx, std::uint32_t slot, Name refusal, Failure failure) {
+void Caller::refuse(Context& ctx, std::uint32_t slot, EventOf<CallAttempt> refusal, Failure failure) {
   Open& call = open_[slot];
-  const bool found_no_host = refusal == kNoHost || (refusal == kBreakerRefused && has_own_breakers());
+  const bool found_no_host = refusal.id() == kNoHost.id() || (refusal.id() == kBreakerRefused.id() && has_own_breakers());
   NodeId peer = kNoNode;
   if (found_no_host && hosts_->members().empty() && ctx.endpoints(target_) != nullptr) {
     refusal = kNoEndpoint;
     // A proxy knows that its list is empty. Any other caller has its connection refused, as by kube-proxy.
     failure = limits_ != nullptr ? Failure::no_host : Failure::connect_failure;
     peer = group_.front();
-  } else if (refusal == kBreakerRefused) {
+  } else if (refusal.id() == kBreakerRefused.id()) {
     peer = has_own_breakers() ? group_.front() : owner_.breakers().on(breakers_.front().id);
   }
   call.answered_by = kNoNode;
   call.failure = failure;
   note_if_retired(ctx, call);
-  ctx.record(refusal, peer, call.request.origin.operation, call.attempt, index(call.request.origin.client));
+  ctx.record(refusal, {peer, call.request.origin.operation, call.attempt, call.request.origin.client});
   log_refusal(ctx, call, peer, refusal);
   const std::size_t outside = stack_->gates.outside_retry;
   // Hystrix counts a rejection by its semaphore or thread pool as an error.
   const auto& breaker = stack_->breaker;
   const bool is_hystrix = breaker && breaker->like == BreakerLike::hystrix && !has_own_breakers();
   const bool is_error =
-      breaker && breaker->on ? failure == Failure::overflow : is_hystrix && refusal == kBulkheadRefused;
+      breaker && breaker->on ? failure == Failure::overflow : is_hystrix && refusal.id() == kBulkheadRefused.id();
   auto outcome = is_error ? std::optional(AttemptOutcome::rejected) : std::nullopt;
   if (failure == Failure::connect_failure) {
     outcome = call.outcome = AttemptOutcome::reset;

@@ -20,7 +20,7 @@ void Caller::watch_endpoints(Context& ctx) {
 void Caller::poll_endpoints(Context& ctx) {
   for (const auto [instance, is_listed] : endpoints_.poll(ctx)) {
     if (is_bound_to_zone_ && !is_in_zone(ctx, instance)) continue;
-    if (!is_retired_) ctx.record(is_listed ? calls::kHostListed : calls::kHostUnlisted, instance);
+    if (!is_retired_) ctx.record(is_listed ? calls::kHostListed : calls::kHostUnlisted, {.endpoint = instance});
     set_member(ctx, instance, is_listed);
   }
   show_mode(ctx);

@@ -16,7 +16,8 @@ bool Caller::block_thread(Context& ctx, std::uint32_t slot) {
   const Origin& origin = call.request.origin;
   const NodeId peer = node_of(sent.host);
   blocked_->add(ctx, sent.number, {peer, slot}, until);
-  ctx.record(calls::kThreadBlocked, peer, origin.operation, call.attempt, index(origin.client));
+  ctx.record(calls::kThreadBlocked,
+             {.target = peer, .operation = origin.operation, .attempt = call.attempt, .client = origin.client});
   if (!blocked_->blocks_caller()) {
     ORRERY_CHECK(bulkhead_.has_value(), "a bulkhead as the thread pool");
     bulkhead_->hold_place();
@@ -34,8 +35,9 @@ bool Caller::unblock_thread(Context& ctx, std::int64_t number) {
   if (!blocked) return false;
   if (blocked_->blocks_caller()) {
     const Origin& origin = open_[blocked->slot].request.origin;
-    ctx.record(calls::kThreadUnblocked, blocked->peer, origin.operation, stack_->timeout.nanoseconds(),
-               index(origin.client));
+    ctx.record(
+        calls::kThreadUnblocked,
+        {.target = blocked->peer, .operation = origin.operation, .timeout = stack_->timeout, .client = origin.client});
     after_failure(ctx, blocked->slot, Failure::timeout);
   } else {
     --in_flight_;

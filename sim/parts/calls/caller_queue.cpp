@@ -65,7 +65,8 @@ void Caller::await_host(Context& ctx, std::uint32_t slot) {
   begin_wait(ctx, call, Stage::awaiting_host, spans::kHostLimit);
   admission_->enqueue(slot);
   const Origin& origin = call.request.origin;
-  ctx.record(calls::kAwaitingHost, kNoNode, origin.operation, admission_->queued(), index(origin.client));
+  ctx.record(calls::kAwaitingHost,
+             {.operation = origin.operation, .queue_length = admission_->queued(), .client = origin.client});
   const Duration wait = std::min(timeout, time_until(call.deadline, ctx.clock()));
   call.timer = set_timer(ctx, calls::kTurn, wait, {slot, Wakes::call});
 }

@@ -6,16 +6,18 @@
 
 namespace orrery::calls {
 
-// An operator changes a proxy's endpoints. peer: the endpoint.
-inline constexpr DomainEvent kEndpointAdded{"endpoint_added", Tone::serving, Weight::story,
-                                            "adds {peer} back to its endpoints"};
-inline constexpr DomainEvent kEndpointRemoved{"endpoint_removed", Tone::plain, Weight::story,
-                                              "removes {peer} from its endpoints"};
+// An operator changes a proxy's endpoints.
+inline constexpr EventOf<OfEndpoint> kEndpointAdded{"endpoint_added", Tone::serving, Weight::story,
+                                                    "adds {endpoint} back to its endpoints"};
+inline constexpr EventOf<OfEndpoint> kEndpointRemoved{"endpoint_removed", Tone::plain, Weight::story,
+                                                      "removes {endpoint} from its endpoints"};
 
 // The node restarts the callers whose policies have changed. If it has a breaker, it restarts all of them.
-inline bool is_policy_update(const Record& record) { return record.name == kPoliciesSet.id() && record.c != 0; }
+inline bool is_policy_update(const Record& record) {
+  return record.name == kPoliciesSet.id() && kPoliciesSet.of(record).change != 0;
+}
 
-// The node forgets all that it has learnt about the endpoint `peer`.
+// The node forgets all that it has learnt about an endpoint. Both events have the fields OfEndpoint.
 inline bool is_endpoint_removal(const Record& record) {
   return record.name == kEndpointRemoved.id() || record.name == kHostUnlisted.id();
 }

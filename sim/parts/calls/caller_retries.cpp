@@ -90,13 +90,12 @@ void Caller::after_failure(Context& ctx, std::uint32_t slot, Failure failure) {
     pause = left;
   }
   if (budget_) {
+    const CallAttempt retry{call.asked_last, call.request.origin.operation, call.attempt, call.request.origin.client};
     if (!budget_->try_begin_retry(load())) {
-      ctx.record(kBudgetRefused, call.asked_last, call.request.origin.operation, call.attempt,
-                 index(call.request.origin.client));
+      ctx.record(kBudgetRefused, retry);
       return give_up(ctx, slot);
     }
-    ctx.record(kRetryAdmitted, call.asked_last, call.request.origin.operation, call.attempt,
-               index(call.request.origin.client));
+    ctx.record(kRetryAdmitted, retry);
     call.has_retry_counted = true;
   }
   // HAProxy 2.6.12, stream_choose_redispatch: a request that waits to retry its host still counts as that host's load.
@@ -132,7 +131,10 @@ void Caller::on_pause_over(Context& ctx, std::uint32_t slot) {
 void Caller::give_up(Context& ctx, std::uint32_t slot) {
   const Open& call = open_[slot];
   const Origin origin = call.request.origin;
-  ctx.record(kGaveUp, call.asked_last, origin.operation, call.attempt, call.may_have_effect ? 1 : 0);
+  ctx.record(kGaveUp, {.target = call.asked_last,
+                       .operation = origin.operation,
+                       .attempts = call.attempt,
+                       .is_in_doubt = call.may_have_effect});
   const auto kept =
       fallback_ ? fallback_->find(static_cast<std::uint64_t>(call.request.operation.key), ctx.clock()) : std::nullopt;
   const bool is_recent = kept && kept->value.version >= call.request.operation.expected;
@@ -140,7 +142,7 @@ void Caller::give_up(Context& ctx, std::uint32_t slot) {
   if (!can_fall_back)
     return end(ctx, slot, {false, false, call.may_have_effect, call.attempt, call.failure, call.answered_by});
   open_[slot].has_fallen_back = true;
-  ctx.record(kFellBack, kNoNode, origin.operation, call.attempt, index(origin.client));
+  ctx.record(kFellBack, {.operation = origin.operation, .attempts = call.attempt, .client = origin.client});
   CallEnd substitute{.is_ok = true, .attempts = call.attempt, .result = kept ? kept->value : Result()};
   // The owner may need to know the error response that the fallback hides.
   if (call.answered_by != kNoNode) substitute.failure = call.failure;

@@ -74,7 +74,7 @@ bool CallerSet::configure(Context& ctx, std::span<const ConfigurationChange> cha
   }
   if (changed.empty()) return true;
   if (has_conflict || !contradiction_of_calls(updated).empty()) {
-    ctx.record(calls::kPoliciesRefused, kNoNode);
+    ctx.record(calls::kPoliciesRefused);
     ctx.expose(kUpdatesRejected, ++updates_rejected_);
     return false;
   }
@@ -116,8 +116,9 @@ bool CallerSet::has_changed(std::initializer_list<std::string_view> policies) co
 
 void CallerSet::record_policies(Context& ctx, std::size_t number, std::int64_t change) const {
   const CallPolicies common(policies(number));
-  ctx.record(calls::kPoliciesSet, kNoNode, common.deadline.value_or(Duration()).nanoseconds(),
-             common.retry.attempts_max, change);
+  ctx.record(
+      calls::kPoliciesSet,
+      {.timeout = common.deadline.value_or(Duration()), .max_attempts = common.retry.attempts_max, .change = change});
 }
 
 }  // namespace orrery

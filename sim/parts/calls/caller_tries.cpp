@@ -117,9 +117,14 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
   if (stack_->previous_hosts != PreviousHosts::allow) call.tried[call.tried_count++ % kTriedMax] = host;
   ++call.tries_made;
   call.asked_last = node;
-  const DomainEvent& event = redirect != nullptr ? kRedirected : call.tries_made == 1 ? kAttempted : kHedged;
   note_if_retired(ctx, call);
-  ctx.record(event, node, request.origin.operation, call.attempt, index(request.origin.client));
+  const Origin& origin = request.origin;
+  if (redirect == nullptr && call.tries_made == 1)
+    ctx.record(kAttempted,
+               {.next = node, .operation = origin.operation, .attempt = call.attempt, .client = origin.client});
+  else
+    ctx.record(redirect != nullptr ? kRedirected : kHedged,
+               {.target = node, .operation = origin.operation, .attempt = call.attempt, .client = origin.client});
   const Span::Form form = has_protocol_          ? Span::Form::protocol
                           : redirect != nullptr  ? Span::Form::redirect
                           : call.tries_made == 1 ? Span::Form::plain
@@ -288,8 +293,8 @@ void Caller::on_outlier_interval(Context& ctx) {
 
 void Caller::tell_outlier(Context& ctx, const OutlierChange& change) {
   if (is_retired_) return;
-  ctx.record(change.is_ejected ? kHostEjected : kHostRestored, node_of(change.host),
-             static_cast<std::int64_t>(change.reason), hosts_->ejected_count());
+  ctx.record(change.is_ejected ? kHostEjected : kHostRestored,
+             {.host = node_of(change.host), .reason = change.reason, .ejected = hosts_->ejected_count()});
   show_mode(ctx);
 }
 
@@ -338,14 +343,14 @@ void Caller::on_health(Context& ctx, NodeId instance, bool is_healthy) {
 }
 
 void Caller::note_if_retired(Context& ctx, const Open& call) const {
-  if (is_retired_ && limits_ == nullptr) ctx.record(kOldPoliciesUsed, kNoNode, call.request.origin.operation);
+  if (is_retired_ && limits_ == nullptr) ctx.record(kOldPoliciesUsed, {.operation = call.request.origin.operation});
 }
 
 void Caller::show_mode(Context& ctx) {
   if (is_retired_ || hosts_->mode() == mode_told_) return;
   mode_told_ = hosts_->mode();
-  ctx.record(mode_told_ == SetMode::panic ? kPanicBegan : kPanicEnded, group_.front(), hosts_->healthy_count(),
-             static_cast<std::int64_t>(hosts_->members().size()));
+  ctx.record(mode_told_ == SetMode::panic ? kPanicBegan : kPanicEnded,
+             {.target = group_.front(), .healthy = hosts_->healthy_count(), .hosts = std::ssize(hosts_->members())});
 }
 
 }  // namespace orrery

@@ -8,7 +8,8 @@ namespace orrery {
 
 std::int64_t hold_connections(Context& ctx, NodeId server, std::int64_t pool, std::int64_t wanted) {
   const ConnectionGrant grant = ctx.hold_connections(server, pool, wanted);
-  if (grant.change != 0) ctx.record(calls::kConnectionsChanged, server, grant.change, grant.total);
+  if (grant.change != 0)
+    ctx.record(calls::kConnectionsChanged, {.server = server, .change = grant.change, .total = grant.total});
   return wanted - grant.refused;
 }
 

@@ -60,10 +60,11 @@ inline void end_asking(const Context& ctx, const Origin& served, NodeId peer, Sp
 inline void blame(const Context& ctx, const Origin& served, Name reason, std::int64_t detail = 0) {
   if (CallLog* const log = ctx.call_log()) log->blame(served.trace, reason, detail);
 }
-// The same for a reason that is a domain event, which it also records.
-inline void record_reason(Context& ctx, Name event, NodeId peer, const Origin& served, std::int64_t b = 0) {
-  ctx.record(event, peer, served.operation, b, index(served.client));
-  blame(ctx, served, event, b);
+// The same for a reason that is a domain event, which it also records. The event's fields must be the caller, the
+// operation, the detail and the client, as in service::ErrorAnswered.
+inline void record_reason(Context& ctx, Name event, NodeId peer, const Origin& served, std::int64_t detail = 0) {
+  ctx.record(event, peer, served.operation, detail, index(served.client));
+  blame(ctx, served, event, detail);
 }
 
 // The origin of a client's operation that Context::invoke has begun.

@@ -273,7 +273,8 @@ void StepRunner::complete_operation(Context& ctx, OperationNumber operation, con
     // An earlier operation had the effect of a duplicate, so the history must not count it twice.
     ctx.complete(operation, !end.is_ok && end.may_have_effect ? Outcome::info : Outcome::failed);
   } else {
-    if (!end.is_full) ctx.record(calls::kPartAnswered, kNoNode, operation, end.attempts, index(ctx.self()));
+    if (!end.is_full)
+      ctx.record(calls::kPartAnswered, {.operation = operation, .attempts = end.attempts, .client = ctx.self()});
     ctx.complete(operation, Outcome::ok, end.result.value, end.result.version);
   }
   if (end.is_ok && end.is_full) journal(ctx).step_succeeded({ctx.self(), operation}, end.result.is_duplicate);

@@ -38,8 +38,10 @@ std::optional<CallEnd> OptimisticUpdates::on_call_end(Context& ctx, std::uint64_
       pauses_[table_key(ctx.set_timer(client::kPause, pause))] = ticket;
       return std::nullopt;
     }
-    ctx.record(client::kGaveUp, update.refused_by, update.request.origin.operation, update.attempt,
-               update.may_have_effect ? 1 : 0);
+    ctx.record(client::kGaveUp, {.target = update.refused_by,
+                                 .operation = update.request.origin.operation,
+                                 .attempts = update.attempt,
+                                 .is_in_doubt = update.may_have_effect});
   }
   open_.erase(ticket);
   return end;
@@ -49,7 +51,8 @@ bool OptimisticUpdates::on_timer(Context& ctx, TimerId timer) {
   const auto pause = pauses_.extract(table_key(timer));
   if (!pause) return false;
   Update& update = open_.at(pause.mapped());
-  ctx.record(client::kRetried, update.refused_by, update.request.origin.operation, ++update.attempt);
+  ctx.record(client::kRetried,
+             {.target = update.refused_by, .operation = update.request.origin.operation, .attempt = ++update.attempt});
   send(ctx, update, std::nullopt);
   return true;
 }

@@ -157,7 +157,7 @@ void RequestClient::invoke(Context& ctx, const Pacer::Beginning& beginning) {
   ++in_flight_;
   pacer_.on_begun(ctx, number);
   if (const Duration late = ctx.clock() - beginning.intended; late > client::kLateness)
-    ctx.record(client::kStartedLate, kNoNode, number, late.nanoseconds());
+    ctx.record(client::kStartedLate, {.operation = number, .delay = late});
   if (mix_ || updates_) open_.insert(number);
   const Origin origin = spans::origin_of(ctx, number, open_.empty() ? 0 : *open_.begin() - 1);
   const Bytes size =
@@ -177,7 +177,8 @@ void RequestClient::on_call_end(Context& ctx, std::uint64_t ticket, const CallEn
 
 void RequestClient::complete(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
   const auto number = static_cast<std::int64_t>(ticket);
-  if (end.is_ok && !end.is_full) ctx.record(calls::kPartAnswered, kNoNode, number, end.attempts, index(ctx.self()));
+  if (end.is_ok && !end.is_full)
+    ctx.record(calls::kPartAnswered, {.operation = number, .attempts = end.attempts, .client = ctx.self()});
   --in_flight_;
   open_.erase(number);
   if (has_session_ && end.is_ok) {

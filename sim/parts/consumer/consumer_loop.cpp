@@ -40,7 +40,10 @@ void ConsumerLoop::take_work(Context& ctx) {
 void ConsumerLoop::begin(Context& ctx, Slot slot) {
   Job& job = jobs_[slot];
   StoredEvent& event = job.taken.event;
-  consuming::record(ctx, consuming::kMessageBegun, event, job.taken.number, job.taken.behind);
+  ctx.record(consuming::kMessageBegun, {.client = event.origin.client,
+                                        .operation = event.origin.operation,
+                                        .number = job.taken.number,
+                                        .behind = job.taken.behind});
   if (job.taken.follows_dead_letter) return set_aside(ctx, slot);
   enter(slot, Stage::working);
   spans::begin_processing(ctx, event);
@@ -91,13 +94,25 @@ void ConsumerLoop::record_end(Context& ctx, const Job& job, Verdict verdict) con
     case Verdict::applied:
     case Verdict::done:
     case Verdict::recognised:
-      if (!queue_->is_transactional()) record(ctx, kMessageDone, event, job.taken.number, event.key);
+      if (!queue_->is_transactional())
+        ctx.record(kMessageDone, {.client = event.origin.client,
+                                  .operation = event.origin.operation,
+                                  .number = job.taken.number,
+                                  .key = event.key});
       return;
     case Verdict::dead_letter:
     case Verdict::skip:
-      if (!queue_->source_gives_up()) record(ctx, kDeadLettered, event, job.attempts.count(), event.key);
+      if (!queue_->source_gives_up())
+        ctx.record(kDeadLettered, {.party = event.origin.client,
+                                   .operation = event.origin.operation,
+                                   .attempts = job.attempts.count(),
+                                   .subject = event.key});
       return;
-    case Verdict::block: return record(ctx, kConsumerBlocked, event, job.attempts.count(), event.key);
+    case Verdict::block:
+      return ctx.record(kConsumerBlocked, {.client = event.origin.client,
+                                           .operation = event.origin.operation,
+                                           .attempts = job.attempts.count(),
+                                           .key = event.key});
     case Verdict::redeliver:
     case Verdict::abandon: return;
   }
@@ -110,7 +125,10 @@ void ConsumerLoop::fail(Context& ctx, Slot slot, bool is_poison) {
   if (effect_.is_deposed()) return drop(ctx, slot);
   const std::optional<std::int64_t> deliveries = queue_->deliveries(job.taken.receipt, is_poison);
   const auto [action, backoff] = job.attempts.add(ctx, rules_.failure, is_poison, deliveries);
-  consuming::record(ctx, consuming::kWorkFailed, job.taken.event, job.attempts.count(), job.taken.event.key);
+  ctx.record(consuming::kWorkFailed, {.client = job.taken.event.origin.client,
+                                      .operation = job.taken.event.origin.operation,
+                                      .attempts = job.attempts.count(),
+                                      .key = job.taken.event.key});
   queue_->on_failed(ctx, job.taken.receipt, {action, job.attempts.count(), is_poison});
   switch (action) {
     case Action::retry: return deliveries ? finish(ctx, slot, Verdict::redeliver) : retry(ctx, slot, backoff);

@@ -14,8 +14,10 @@ void EventInbox::note_poison(Context& ctx, const StoredEvent& event) const {
 void EventInbox::note_verdict(Context& ctx, const StoredEvent& event, Verdict verdict, std::int64_t behind) const {
   using namespace event_sourcing;
   if (verdict == Verdict::applied)
-    ctx.record(service::kEffectApplied, source_, event.origin.operation, EventCalls::key_of(subscription(ctx), event),
-               index(event.origin.client));
+    ctx.record(service::kEffectApplied, {.caller = source_,
+                                         .operation = event.origin.operation,
+                                         .idempotency_key = EventCalls::key_of(subscription(ctx), event),
+                                         .client = event.origin.client});
   if (verdict == Verdict::applied || verdict == Verdict::done)
     journal(ctx).handled(ctx.self(), event, Handling::processed);
   if (verdict == Verdict::recognised) journal(ctx).handled(ctx.self(), event, Handling::recognised);

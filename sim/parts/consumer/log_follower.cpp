@@ -74,8 +74,11 @@ void LogFollower::pass_to(Context& ctx, std::int32_t partition, std::int64_t nex
 
 void LogFollower::on_gap(Context& ctx, const EventBatch& batch) {
   const OnGap choice = batch.from == 0 ? rules_.on_missing.value_or(rules_.on_lost) : rules_.on_lost;
-  if (choice == OnGap::fail) return ctx.record(kLogPositionGone, batch.source, batch.from, batch.first);
-  ctx.record(kLogPositionReset, batch.source, batch.from, batch.first, choice == OnGap::skip ? 0 : 1);
+  if (choice == OnGap::fail)
+    return ctx.record(kLogPositionGone, {.store = batch.source, .position = batch.from, .log_start = batch.first});
+  ctx.record(
+      kLogPositionReset,
+      {.store = batch.source, .position = batch.from, .log_start = batch.first, .has_snapshot = choice != OnGap::skip});
   if (choice == OnGap::skip) {
     pass_to(ctx, batch.partition, batch.first);
   } else {
@@ -145,7 +148,8 @@ void LogFollower::confirm(Context& ctx) {
       return partition < all.size() ? std::max<std::int64_t>(0, all[partition]) : 0;
     };
     send_to_replicas(ctx, replicas_of(partition), ConfirmRead{position(confirmed)});
-    ctx.record(cqrs::kReadConfirmed, source.nodes[partition], position(confirmed), position(saved_));
+    ctx.record(cqrs::kReadConfirmed,
+               {.store = source.nodes[partition], .position = position(confirmed), .saved_position = position(saved_)});
   }
 }
 

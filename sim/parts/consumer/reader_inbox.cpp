@@ -40,11 +40,12 @@ class ReaderInbox final : public EventInbox {
                                         .topic = source_topic(values_),
                                         .starts_at_latest = starts_at_latest(values_)}};
     rules.on_batch = [](Context& now, const EventBatch& batch) {
-      if (batch.first > batch.from) now.record(kEventsMissed, now.self(), batch.first - batch.from);
+      if (batch.first > batch.from)
+        now.record(kEventsMissed, {.handler = now.self(), .events = batch.first - batch.from});
     };
     if (!values_.has("election")) rules.keys = {std::ssize(ctx.peers()), static_cast<std::int64_t>(ctx.position())};
     log_ = std::make_unique<LogFollower>(std::move(rules));
-    if (!log_->start(ctx, handed_down)) ctx.record(consuming::kSubscribed, source());
+    if (!log_->start(ctx, handed_down)) ctx.record(consuming::kSubscribed, {.source = source()});
     // A replay that was interrupted continues, because it may have parked a key's first event again behind the others.
     if (const auto* end = ctx.storage().read<std::size_t>(kReplayCell)) replayed_to_ = *end;
     if (is_sequenced_) begin_sequenced_replay(ctx.storage(), replayed_to_);

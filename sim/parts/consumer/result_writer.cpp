@@ -72,7 +72,8 @@ void ResultWriter::give_up_if_late(Context& ctx) {
   if (!writer_ || open_.empty() || open_.front().expires > ctx.clock()) return;
   has_failed_ = true;
   for (const Entry& entry : open_)
-    if (!entry.is_written) ctx.record(client::kGaveUp, kNoNode, entry.message.origin.operation, 1, 1);
+    if (!entry.is_written)
+      ctx.record(client::kGaveUp, {.operation = entry.message.origin.operation, .attempts = 1, .is_in_doubt = true});
 }
 
 // A later result of the same key that was written meanwhile is published again, so that the topic ends with it.

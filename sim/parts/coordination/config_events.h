@@ -13,17 +13,21 @@ inline std::int64_t key_id(const std::string& source, const std::string& key) { 
 
 inline constexpr Field kConfigVersion{"config_version"};
 
-// In all events, a: the version, b: the key_id.
+struct ConfigVersion {
+  std::int64_t config_version = 0;
+  std::int64_t key = 0;  // its key_id
+  ORRERY_FIELDS(_, config_version, key, _);
+};
 // Every server records it when it applies the write, so the first record has the time of the commit.
-inline constexpr DomainEvent kConfigCommitted{"config_committed", Tone::plain, Weight::detail,
-                                              "stores version {a} of the configuration"};
-inline constexpr DomainEvent kConfigPublished{"config_published", Tone::in_charge, Weight::story,
-                                              "has published version {a} of the configuration"};
-// At each start of the process.
-inline constexpr DomainEvent kConfigWatched{"config_watched", Tone::plain, Weight::detail,
-                                            "starts to watch its configuration"};
+inline constexpr EventOf<ConfigVersion> kConfigCommitted{"config_committed", Tone::plain, Weight::detail,
+                                                         "stores version {config_version} of the configuration"};
+inline constexpr EventOf<ConfigVersion> kConfigPublished{"config_published", Tone::in_charge, Weight::story,
+                                                         "has published version {config_version} of the configuration"};
+// At each start of the process, with version 0.
+inline constexpr EventOf<ConfigVersion> kConfigWatched{"config_watched", Tone::plain, Weight::detail,
+                                                       "starts to watch its configuration"};
 // The node has applied the version, unless it recorded policies_refused just before.
-inline constexpr DomainEvent kConfigReceived{"config_received", Tone::serving, Weight::story,
-                                             "receives version {a} of its configuration"};
+inline constexpr EventOf<ConfigVersion> kConfigReceived{"config_received", Tone::serving, Weight::story,
+                                                        "receives version {config_version} of its configuration"};
 
 }  // namespace orrery::config

@@ -82,7 +82,7 @@ void Watcher::on_stop(Context& ctx) {
 
 void Watcher::start_watching(Context& ctx) {
   key_ = key_of(values_, system_of(values_).group_of(ctx.self())->name);
-  ctx.record(kConfigWatched, kNoNode, 0, key_id(source_of(values_), key_));
+  ctx.record(kConfigWatched, {.key = key_id(source_of(values_), key_)});
   ctx.expose(kConfigVersion, version_);
   client_.start(ctx);
   connect(ctx);
@@ -129,7 +129,7 @@ void Watcher::on_session_expired(Context& ctx) {
 void Watcher::apply(Context& ctx, std::int64_t version, const std::string& document) {
   if (std::exchange(version_, version) == version) return;
   node_->on_configure(ctx, parse_document(document));
-  ctx.record(kConfigReceived, kNoNode, version, key_id(source_of(values_), key_));
+  ctx.record(kConfigReceived, {.config_version = version, .key = key_id(source_of(values_), key_)});
   ctx.expose(kConfigVersion, version);
 }
 

@@ -24,18 +24,19 @@ inline constexpr Name kGet = client_history::kGet, kDeposit{"deposit"}, kWithdra
                       kReceive{"receive"}, kTakeBack{"take_back"}, kClose{"close"};
 inline constexpr Name kOperations[] = {kGet, kDeposit, kWithdraw, kSend, kReceive, kTakeBack, kClose};
 
-// As a store records them. peer: the writer, a: the account, b: its version, c: coins.
-inline constexpr DomainEvent kDeposited{"deposited", Tone::plain, Weight::detail,
-                                        "appends an event: {c} coin{s} deposited into account {a}"};
-inline constexpr DomainEvent kWithdrawn{"withdrawn", Tone::plain, Weight::detail,
-                                        "appends an event: {c} coin{s} withdrawn from account {a}"};
-inline constexpr DomainEvent kSent{"sent", Tone::plain, Weight::detail,
-                                   "appends an event: {c} coin{s} sent from account {a}"};
-inline constexpr DomainEvent kReceived{"received", Tone::plain, Weight::detail,
-                                       "appends an event: {c} coin{s} received by account {a}"};
-inline constexpr DomainEvent kReturned{"returned", Tone::undecided, Weight::detail,
-                                       "appends an event: {c} coin{s} refunded to account {a}"};
-inline constexpr DomainEvent kClosed{"closed", Tone::plain, Weight::detail, "appends an event: account {a} closed"};
+// As a store records them. The key is the account, and the value is in coins.
+inline constexpr EventOf<AppendedEvent> kDeposited{"deposited", Tone::plain, Weight::detail,
+                                                   "appends an event: {value} coin{s} deposited into account {key}"};
+inline constexpr EventOf<AppendedEvent> kWithdrawn{"withdrawn", Tone::plain, Weight::detail,
+                                                   "appends an event: {value} coin{s} withdrawn from account {key}"};
+inline constexpr EventOf<AppendedEvent> kSent{"sent", Tone::plain, Weight::detail,
+                                              "appends an event: {value} coin{s} sent from account {key}"};
+inline constexpr EventOf<AppendedEvent> kReceived{"received", Tone::plain, Weight::detail,
+                                                  "appends an event: {value} coin{s} received by account {key}"};
+inline constexpr EventOf<AppendedEvent> kReturned{"returned", Tone::undecided, Weight::detail,
+                                                  "appends an event: {value} coin{s} refunded to account {key}"};
+inline constexpr EventOf<AppendedEvent> kClosed{"closed", Tone::plain, Weight::detail,
+                                                "appends an event: account {key} closed"};
 inline constexpr DomainEvent kEvents[] = {kDeposited, kWithdrawn, kSent, kReceived, kReturned, kClosed};
 inline constexpr Name kCauses[] = {kDeposit, kWithdraw, kSend, kReceive, kTakeBack, kClose};  // of each event
 

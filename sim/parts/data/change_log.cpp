@@ -86,7 +86,10 @@ void ChangeLog::read(std::int64_t from, std::int64_t count, Feed::Page& page) co
 void ChangeFeed::commit_to(Context& ctx, std::int64_t end) {
   for (std::int64_t position = feed_.end(); position < end; ++position)
     if (const StoredEvent& event = log_.at(position); is_change(event))
-      ctx.record(store::kCommitted, event.origin.client, event.origin.operation, event.key, event.version);
+      ctx.record(store::kCommitted, {.client = event.origin.client,
+                                     .operation = event.origin.operation,
+                                     .key = event.key,
+                                     .version = event.version});
   feed_.grow_to(ctx, end);
 }
 

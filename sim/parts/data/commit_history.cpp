@@ -57,25 +57,27 @@ StoredEvent Commit::event() const {
 std::optional<Commit> reported_write(const Record& record) {
   if (record.kind != RecordKind::event || !is_write_event(record.name)) return std::nullopt;
   std::optional<Commit> write;
-  if (record.name == store::kStored.id()) {
-    write = commit_made_by(record, Commit::Form::row, record.c, 0);
-    write->position = record.a;
-    write->origin = {record.peer, record.b};
-  } else if (record.name == store::kCommitted.id()) {
-    write = commit_made_by(record, Commit::Form::replicated, record.b, record.c);
-    write->origin = {record.peer, record.a};
+  if (const auto row = store::kStored.in(record)) {
+    write = commit_made_by(record, Commit::Form::row, row->key, 0);
+    write->position = row->position;
+    write->origin = {row->client, row->client_operation};
+  } else if (const auto committed = store::kCommitted.in(record)) {
+    write = commit_made_by(record, Commit::Form::replicated, committed->key, committed->version);
+    write->origin = {committed->client, committed->operation};
   } else {
-    write = commit_made_by(record, Commit::Form::event, record.a, record.b);
-    write->writer = record.peer;
-    write->value = record.c;
+    const auto event = record.as<AppendedEvent>();
+    write = commit_made_by(record, Commit::Form::event, event.key, event.version);
+    write->writer = event.writer;
+    write->value = event.value;
   }
   return write;
 }
 
 std::optional<Commit> audited_write(const Record& record) {
-  if (record.kind != RecordKind::event || record.name != store::kValueStored.id()) return std::nullopt;
-  Commit write = commit_made_by(record, Commit::Form::row, record.a, record.b);
-  write.value = record.c;
+  const auto stored = store::kValueStored.in(record);
+  if (!stored) return std::nullopt;
+  Commit write = commit_made_by(record, Commit::Form::row, stored->key, stored->new_version);
+  write.value = stored->value;
   return write;
 }
 
@@ -83,8 +85,8 @@ std::optional<Commit> WritesWithOrigin::follow(const Record& record) {
   if (std::optional<Commit> write = reported_write(record)) {
     if (write->form != Commit::Form::event) return write;
     event_ = write;
-  } else if (event_ && record.kind == RecordKind::event && record.name == service::kEffectApplied.id()) {
-    event_->origin = {NodeId{static_cast<std::uint32_t>(record.c)}, record.a};
+  } else if (const auto effect = service::kEffectApplied.in(record); effect && event_) {
+    event_->origin = {effect->client, effect->operation};
     return std::exchange(event_, std::nullopt);
   }
   return std::nullopt;
@@ -110,14 +112,14 @@ CommitHistory::Update CommitHistory::follow(const Record& record) {
   Store& own = stores_[index(record.node)];
   if (record.kind == RecordKind::restarted) {
     own.restarted = record.id;
-    if (record.a != 0 || log_length(record.node) == 0) return {};
+    if (record.as<records::Restarted>().has_disk || log_length(record.node) == 0) return {};
     truncate(own, 0, record.id);
     return {Update::recovered};
   }
   if (is_write_event(record.name))
     if (const std::optional<Commit> write = reported_write(record)) return append(own, *write);
   if (record.name == store::kRecalled.id() || record.name == store::kLogRecovered.id()) {
-    truncate(own, static_cast<std::size_t>(record.a), record.id);
+    truncate(own, static_cast<std::size_t>(record.as<store::StoreRecovered>().events), record.id);
     return {Update::recovered};
   }
   if (own.detailed == own.log.size()) return {};
@@ -151,13 +153,14 @@ CommitHistory::Update CommitHistory::append(Store& store, Commit commit) {
 }
 
 // An event store records the effect directly after the events of one append. A service's effect is not its write.
-CommitHistory::Update CommitHistory::attribute(Store& store, const Record& effect) {
+CommitHistory::Update CommitHistory::attribute(Store& store, const Record& record) {
   const std::uint32_t first = store.log[store.detailed];
   if (commits_[first].form != Commit::Form::event) return {};
+  const auto effect = service::kEffectApplied.of(record);
   for (; store.detailed < store.log.size(); ++store.detailed) {
     Commit& commit = commits_[store.log[store.detailed]];
-    commit.origin = {NodeId{static_cast<std::uint32_t>(effect.c)}, effect.a};
-    commit.effect = effect.b;
+    commit.origin = {effect.client, effect.operation};
+    commit.effect = effect.idempotency_key;
   }
   return {Update::attributed, first};
 }

@@ -139,7 +139,7 @@ class CommitHistory {
   };
 
   Update append(Store& store, Commit commit);
-  Update attribute(Store& store, const Record& effect);
+  Update attribute(Store& store, const Record& record);
   void add_to_index(Commit& commit);
   void link_twin(const Commit& commit, std::uint32_t number);
   void truncate(Store& store, std::size_t length, RecordId cause);

@@ -1,6 +1,7 @@
 // Change data capture from a log that its store deletes behind the reader, as with a PostgreSQL replication slot.
 #pragma once
 
+#include <cstdint>
 #include <span>
 
 #include "base/core/context.h"
@@ -15,13 +16,29 @@ struct BeginSnapshot {
   void describe(Description&) const {}
 };
 
-// The reader cannot go on. peer: the store, a: the position that it needs, b: the oldest that there is.
-inline constexpr DomainEvent kLogPositionGone{"position_gone", Tone::failing, Weight::story,
-                                              "needs position {a}, but its source's log now starts at {b}"};
-// It goes on elsewhere. As position_gone; c: 1 with a snapshot, 0 at b.
-inline constexpr DomainEvent kLogPositionReset{
+struct LogPositionGone {
+  NodeId store = kNoNode;
+  std::int64_t position = 0;  // that the reader needs
+  std::int64_t log_start = 0;
+  ORRERY_FIELDS(store, position, log_start, _);
+};
+// The reader cannot go on.
+inline constexpr EventOf<LogPositionGone> kLogPositionGone{
+    "position_gone", Tone::failing, Weight::story,
+    "needs position {position}, but its source's log now starts at {log_start}"};
+
+struct LogPositionReset {
+  NodeId store = kNoNode;
+  std::int64_t position = 0;  // that the reader needs
+  std::int64_t log_start = 0;
+  bool has_snapshot = false;  // otherwise it continues at `log_start`
+  ORRERY_FIELDS(store, position, log_start, has_snapshot);
+};
+// It goes on elsewhere.
+inline constexpr EventOf<LogPositionReset> kLogPositionReset{
     "position_reset", Tone::undecided, Weight::story,
-    "finds that the log of {peer} starts at {b}, after position {a}, and {c|continues there|takes a snapshot}"};
+    "finds that the log of {store} starts at {log_start}, after position {position}, and "
+    "{has_snapshot|continues there|takes a snapshot}"};
 
 // The group is a primary with standbys: one log on several nodes, with a replication slot for each capturing reader.
 inline bool has_replication_slots(const GroupSpec& store) {

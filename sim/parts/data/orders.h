@@ -22,15 +22,17 @@ namespace orders {
 inline constexpr Name kGet = client_history::kGet, kPlace{"place"}, kPay{"pay"}, kShip{"ship"}, kCancel{"cancel"};
 inline constexpr Name kOperations[] = {kGet, kPlace, kPay, kShip, kCancel};
 
-// As a store records them. peer: the writer, a: the order, b: its version, c: euros of `bought`, cents of the others.
-inline constexpr DomainEvent kBought{"bought", Tone::plain, Weight::detail,
-                                     "appends an event: order {a} placed and paid, {c} euro{s}"};
-inline constexpr DomainEvent kPlaced{"placed", Tone::plain, Weight::detail,
-                                     "appends an event: order {a} placed, {c} cents"};
-inline constexpr DomainEvent kPaid{"paid", Tone::plain, Weight::detail, "appends an event: order {a} paid, {c} cents"};
-inline constexpr DomainEvent kShipped{"shipped", Tone::serving, Weight::detail, "appends an event: order {a} shipped"};
-inline constexpr DomainEvent kCancelled{"cancelled", Tone::undecided, Weight::detail,
-                                        "appends an event: order {a} cancelled"};
+// As a store records them. The key is the order. The value is in euros for `bought`, and in cents for the others.
+inline constexpr EventOf<AppendedEvent> kBought{"bought", Tone::plain, Weight::detail,
+                                                "appends an event: order {key} placed and paid, {value} euro{s}"};
+inline constexpr EventOf<AppendedEvent> kPlaced{"placed", Tone::plain, Weight::detail,
+                                                "appends an event: order {key} placed, {value} cents"};
+inline constexpr EventOf<AppendedEvent> kPaid{"paid", Tone::plain, Weight::detail,
+                                              "appends an event: order {key} paid, {value} cents"};
+inline constexpr EventOf<AppendedEvent> kShipped{"shipped", Tone::serving, Weight::detail,
+                                                 "appends an event: order {key} shipped"};
+inline constexpr EventOf<AppendedEvent> kCancelled{"cancelled", Tone::undecided, Weight::detail,
+                                                   "appends an event: order {key} cancelled"};
 inline constexpr DomainEvent kEvents[] = {kBought, kPlaced, kPaid, kShipped, kCancelled};
 inline constexpr Name kCauses[] = {kPlace, kPlace, kPay, kShip, kCancel};  // of each event
 

@@ -15,13 +15,19 @@
 namespace orrery {
 
 namespace sharding {
-// What an operator tells those who divide data among them; peer: who is to have a part of it, or none any more.
+// What an operator tells those who divide data among them. The subject is to have a part of it, or none any more.
 inline constexpr Name kAddShard{"add-shard"}, kRemoveShard{"remove-shard"};
-// Positions `a` up to, and without, `b`; peer: their owner, c: the epoch from which that holds.
-inline constexpr DomainEvent kPlaced{"range_placed", Tone::in_charge, Weight::detail,
-                                     "assigns range {a}..{b} to {peer}, epoch {c}"};
-inline constexpr DomainEvent kMoveOrdered{"move_ordered", Tone::undecided, Weight::detail,
-                                          "starts moving range {a}..{b} to {peer}, epoch {c}"};
+
+struct RangePlacement {
+  NodeId owner = kNoNode;
+  std::int64_t start = 0, end = 0;  // positions; `end` is not in the range
+  std::int64_t epoch = 0;           // from which the placement holds
+  ORRERY_FIELDS(owner, start, end, epoch);
+};
+inline constexpr EventOf<RangePlacement> kPlaced{"range_placed", Tone::in_charge, Weight::detail,
+                                                 "assigns range {start}..{end} to {owner}, epoch {epoch}"};
+inline constexpr EventOf<RangePlacement> kMoveOrdered{"move_ordered", Tone::undecided, Weight::detail,
+                                                      "starts moving range {start}..{end} to {owner}, epoch {epoch}"};
 }  // namespace sharding
 
 // A plain value: a directory keeps the one that counts, its readers keep copies that may be out of date. Every change

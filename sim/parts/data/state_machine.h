@@ -6,6 +6,7 @@
 #include <functional>
 #include <vector>
 
+#include "base/core/fields.h"
 #include "base/core/storage.h"
 #include "parts/protocol/service_call.h"
 
@@ -21,6 +22,13 @@ struct StoredEvent {
   IdempotencyKey effect = 0;
   StoredValue body = {};  // what one number cannot say
   Lineage lineage = 0;    // of the entity afterwards
+};
+
+// A StoredEvent as an event store records it, under the name `what`.
+struct AppendedEvent {
+  NodeId writer = kNoNode;
+  std::int64_t key = 0, version = 0, value = 0;
+  ORRERY_FIELDS(writer, key, version, value);
 };
 
 class StateMachine {

@@ -41,7 +41,7 @@ void Store::recall(Context& ctx) {
   while (next_position() < first_unused_position(ctx)) take_position(ctx);
   // What was under way at the crash is no more.
   std::replace(places_.begin(), places_.end(), kOpen, kHole);
-  if (recalled_ > 0) ctx.record(kRecalled, kNoNode, events);
+  if (recalled_ > 0) ctx.record(kRecalled, {.events = events});
   if (!rules_.has_outbox) feed_.forget_to(next_position());
   if (const auto* confirmed = ctx.storage().read<Confirmed>(kConfirmed)) forget_confirmed(*confirmed);
   outbox_.recall(ctx);
@@ -130,7 +130,8 @@ Result Store::carry_out(Context& ctx, const Origin& origin, IdempotencyKey effec
     ctx.storage().append(kLog, Kept{where, event}, kStoredEventSize);
     if (compacted_) compact(ctx);
     disk_.wrote();
-    ctx.record(kStored, origin.client, at, origin.operation, event.key);
+    ctx.record(kStored,
+               {.client = origin.client, .position = at, .client_operation = origin.operation, .key = event.key});
     journal(ctx).applied(ctx.self(), event);
   }
   return result;

@@ -34,7 +34,8 @@ StateMachine::Part StoreCopy::part_to_copy(const StateMachine::KeyTest& is_wante
 
 void StoreCopy::on_taken(Context& ctx, NodeId from, const BatchTaken& taken) {
   if (!migrator_) return;
-  if (taken.next <= parts_) ctx.record(kPartCopied, from, taken.next, parts_, asked_.remainder);
+  if (taken.next <= parts_)
+    ctx.record(kPartCopied, {.target = from, .copied = taken.next, .total = parts_, .route = asked_.remainder});
   migrator_->on_taken(ctx, from, taken);
 }
 

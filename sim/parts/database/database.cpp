@@ -88,14 +88,16 @@ void Database::promote(Context& ctx, std::optional<Promotion> how) {
   replica_->set_control(ctx, {timeline, true, false});
   if (how == Promotion::failover && failover_->has_lost_primary(ctx.clock()))
     spans::report_expiry(ctx, "failover.after", ctx.self());
-  ctx.record(kPromoted, ctx.peers().front(), timeline, static_cast<std::int64_t>(*how),
-             replica_->log.changes_before(length));
+  ctx.record(kPromoted, {.group = ctx.peers().front(),
+                         .timeline = timeline,
+                         .promotion = *how,
+                         .changes = replica_->log.changes_before(length)});
   become_primary(ctx, how == Promotion::forced ? Primary::Beginning::forced_promotion : Primary::Beginning::promotion);
 }
 
 void Database::demote(Context& ctx, Demotion reason) {
   const std::int64_t timeline = replica_->control().timeline;
-  ctx.record(kDemoted, kNoNode, timeline, static_cast<std::int64_t>(reason));
+  ctx.record(kDemoted, {.timeline = timeline, .reason = reason});
   primary_->fail_waiting(ctx);
   primary_.reset();
   replica_->log.write_buffer(ctx.storage());
@@ -295,7 +297,7 @@ bool Database::follow(Context& ctx, NodeId sender, const PrimaryState& state) {
   const WriteAheadLog& log = replica_->log;
   if (const std::int64_t common = log.common_length(*state.history); common < log.length()) {
     if (const std::int64_t lost = log.changes_before(log.length()) - log.changes_before(common); lost > 0)
-      ctx.record(kRewound, sender, lost);
+      ctx.record(kRewound, {.primary = sender, .changes = lost});
     replica_->rewind(ctx, common);
     ctx.cancel_timer(std::exchange(replay_due_, {}));
   }

@@ -15,7 +15,7 @@ constexpr Metric kOfReplication[] = {
      .form = MetricForm::histogram,
      .help = "Time from a write on the primary until the primary hears that a standby has replayed it. At each "
              "heartbeat, each standby adds its highest lag since the previous one, even while it is down",
-     .samples = {kLagMeasured, &Record::a},
+     .samples = sampled<&StandbyLag::lag>(kLagMeasured),
      .summary = "p50 max",
      .by_phase = "max",
      .caption = {"replication lag[ of ]", Aggregation::trailing, Better::lower}}};
@@ -25,14 +25,14 @@ constexpr Metric kOfDatabases[] = {
      .unit = MetricUnit::bytes,
      .form = MetricForm::histogram,
      .help = "Size of the log that a primary retains, sampled at each heartbeat",
-     .samples = {kLogMeasured, &Record::a},
+     .samples = sampled<&LogMeasured::bytes>(kLogMeasured),
      .summary = "max",
      .caption = {"size of the retained log[ of ]", Aggregation::trailing, Better::lower}},
     {.name = "backfill_lag",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Replication lag of the standbys whose backlog consists mostly of a backfill, sampled at each heartbeat",
-     .samples = {kBackfillLagMeasured, &Record::a},
+     .samples = sampled<&BackfillLag::lag>(kBackfillLagMeasured),
      .caption = {"lag from a backfill[ in ]", Aggregation::trailing, Better::lower},
      .harm = Harm::backlog,
      .finding = "the backfill left a standby of {group} up to {amount} behind",
@@ -72,7 +72,8 @@ class ReplicationLagMeasure final : public Measure {
   }
   bool reads_all_nodes() const override { return true; }
   void on_record(const Record& record) override {
-    if (nodes().contains(record.peer)) lag_.add(record.time, record.a);
+    const StandbyLag measured = kLagMeasured.of(record);
+    if (nodes().contains(measured.standby)) lag_.add(record.time, measured.lag.nanoseconds());
   }
   std::optional<double> figure(std::string_view, std::string_view statistic) const override {
     return lag_.statistic(statistic);
@@ -100,18 +101,19 @@ class DatabaseMeasure final : public EventMeasure {
   bool reads_event(NameId name) const override { return name == kPromoted.id() || name == kLogCommitted.id(); }
   void on_event(const Record& event) override {
     std::int64_t lost = 0;
-    if (event.name == kPromoted.id()) {
-      Latest& latest = groups_[event.peer];
-      lost = std::max<std::int64_t>(0, latest.changes - event.c);
+    if (const auto promoted = kPromoted.in(event)) {
+      Latest& latest = groups_[promoted->group];
+      lost = std::max<std::int64_t>(0, latest.changes - promoted->changes);
       counted_[event.node] = 0;
-      latest = {event.node, latest.changes - lost, event.c};
-    } else if (event.name == kLogCommitted.id()) {
-      Latest& latest = groups_[event.peer];
+      latest = {event.node, latest.changes - lost, promoted->changes};
+    } else if (const auto committed = kLogCommitted.in(event)) {
+      Latest& latest = groups_[committed->group];
       if (latest.primary == kNoNode || latest.primary == event.node)
-        latest.changes = event.b;
+        latest.changes = committed->total_changes;
       else
-        lost = std::clamp<std::int64_t>(event.b - std::max(latest.inherited, counted_[event.node]), 0, event.c);
-      counted_[event.node] = event.b;
+        lost = std::clamp<std::int64_t>(committed->total_changes - std::max(latest.inherited, counted_[event.node]), 0,
+                                        committed->new_changes);
+      counted_[event.node] = committed->total_changes;
     }
     lost_.add(event.time, lost);
   }

@@ -56,7 +56,7 @@ void Failover::stand_aside(Context& ctx) {
   const Settings& settings = replica_.settings;
   if (!report_at_) report_at_ = ctx.clock() + settings.poll_timeout.value_or(Duration()) + settings.heartbeat * 10;
   if (ctx.clock() >= *report_at_) {
-    ctx.record(kStandbyExcluded, kNoNode);
+    ctx.record(kStandbyExcluded);
     report_at_ = Instant::max();
   }
   wait(ctx, settings.heartbeat);

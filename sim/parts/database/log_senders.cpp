@@ -78,7 +78,7 @@ void LogSenders::send_records(Context& ctx, Standby& standby, std::int64_t from,
 void LogSenders::send_base_backup(Context& ctx, Standby& standby) const {
   const Bytes inserted = (replica_.log.flushed_rows() - replica_.log.flushed()) * replica_.settings.record_size;
   const Bytes size = replica_.settings.data_size + inserted + replica_.tables().part().size;
-  ctx.record(kBaseBackupSent, standby.node, size);
+  ctx.record(kBaseBackupSent, {.standby = standby.node, .bytes = size});
   standby.retained = replica_.log.flushed();
   send_records(ctx, standby, standby.flushed, replica_.log.flushed(), size);
 }
@@ -160,9 +160,9 @@ void LogSenders::measure_lag(Context& ctx) {
     const Duration lag = std::max(std::exchange(standby.lag, {}), age_of(ctx, replayed));
     const std::int64_t end = std::max(replayed, replica_.log.flushed());
     const std::int64_t rows = replica_.log.volume().between(replayed, end);
-    ctx.record(kLagMeasured, standby.node, lag.nanoseconds(), rows);
+    ctx.record(kLagMeasured, {.standby = standby.node, .lag = lag, .log_records = rows});
     if (rows > 2 * (end - replayed) && lag > replica_.settings.replay_delay * 2 && !is_silent(standby, ctx.clock()))
-      ctx.record(kBackfillLagMeasured, standby.node, lag.nanoseconds());
+      ctx.record(kBackfillLagMeasured, {.standby = standby.node, .lag = lag});
   }
 }
 

@@ -73,8 +73,9 @@ void Primary::renew_key(Context& ctx) {
 void Primary::on_store_reply(Context& ctx, bool is_written) {
   if (!is_written || !replica_.renewals) return renew_key(ctx);
   for (const NodeId standby : picked_)
-    if (!senders_.is_named(standby)) ctx.record(kStandbyNamed, standby);
-  if (!settings_.is_strict && picked_.empty() && !senders_.named().empty()) ctx.record(kCommitModeChanged, kNoNode, 1);
+    if (!senders_.is_named(standby)) ctx.record(kStandbyNamed, {.standby = standby});
+  if (!settings_.is_strict && picked_.empty() && !senders_.named().empty())
+    ctx.record(kCommitModeChanged, {.is_asynchronous = true});
   senders_.name(picked_);
   Duration wait = std::max(Duration(), replica_.renewals->after(replica_.store->renewed()) - ctx.clock());
   if (!picked_.empty() && replica_.store->state().synchronous.empty()) wait = std::min(wait, kCatchUpWait);
@@ -192,7 +193,7 @@ void Primary::advance_commit(Context& ctx) {
   if (is_degraded_ && confirmed >= replica_.log.first() &&
       (confirmed >= flushed || ctx.clock() - replica_.log.at(confirmed)->written < slack)) {
     is_degraded_ = false;
-    ctx.record(kCommitModeChanged, kNoNode, 0);
+    ctx.record(kCommitModeChanged, {.is_asynchronous = false});
   }
   if (const std::int64_t position = is_degraded_ ? flushed : confirmed; position >= opens_at_) commit_to(ctx, position);
   if (settings_.flush_delay && committed_ >= opens_at_) commit_to(ctx, replica_.log.length());
@@ -208,10 +209,16 @@ void Primary::commit_to(Context& ctx, std::int64_t position) {
   if (position <= committed_) return;
   const WriteAheadLog& log = replica_.log;
   if (const std::int64_t changes = log.changes_before(position) - log.changes_before(committed_); changes > 0)
-    ctx.record(kLogCommitted, ctx.peers().front(), replica_.control().timeline, log.changes_before(position), changes);
+    ctx.record(kLogCommitted, {.group = ctx.peers().front(),
+                               .timeline = replica_.control().timeline,
+                               .total_changes = log.changes_before(position),
+                               .new_changes = changes});
   for (; committed_ < position; ++committed_)
     if (const std::optional<StoredEvent>& change = log.at(committed_)->change)
-      ctx.record(store::kCommitted, change->origin.client, change->origin.operation, change->key, change->version);
+      ctx.record(store::kCommitted, {.client = change->origin.client,
+                                     .operation = change->origin.operation,
+                                     .key = change->key,
+                                     .version = change->version});
   replica_.replay_to(position);
 }
 
@@ -232,7 +239,7 @@ void Primary::delete_log(Context& ctx) {
   const LogVolume& volume = replica_.log.volume();
   const std::int64_t limit = volume.start_of_last(std::max(settings_.slot_limit, settings_.log_keep), end);
   for (const auto& [owner, position] : replica_.slots.invalidate_before(limit)) {
-    ctx.record(kSlotInvalidated, owner, position);
+    ctx.record(kSlotInvalidated, {.owner = owner, .position = position});
     replica_.save_slots(ctx);
   }
   std::int64_t needed = std::min({volume.start_of_last(settings_.log_keep, end), committed_, replica_.log.flushed(),
@@ -241,7 +248,7 @@ void Primary::delete_log(Context& ctx) {
   first_ = std::max(first_, needed);
   if (const bool is_full = volume.between(first_, end) >= settings_.log_disk;
       std::exchange(is_disk_full_, is_full) != is_full)
-    ctx.record(kLogDiskChanged, kNoNode, is_full ? 1 : 0);
+    ctx.record(kLogDiskChanged, {.is_full = is_full});
 }
 
 void Primary::on_tick(Context& ctx) {
@@ -250,13 +257,13 @@ void Primary::on_tick(Context& ctx) {
   senders_.send_heartbeats(ctx);
   senders_.measure_lag(ctx);
   delete_log(ctx);
-  ctx.record(kLogMeasured, kNoNode, log.volume().between(first_, log.length()) * settings_.record_size);
+  ctx.record(kLogMeasured, {.bytes = log.volume().between(first_, log.length()) * settings_.record_size});
   if (switchover_.target != kNoNode && now - switchover_.shut_down >= settings_.failover_after)
-    ctx.record(kSwitchoverAborted, std::exchange(switchover_.target, kNoNode));
+    ctx.record(kSwitchoverAborted, {.standby = std::exchange(switchover_.target, kNoNode)});
   if (is_degraded_ || !settings_.synchronous_timeout || committed_ >= log.flushed()) return;
   if (now - std::max(began_, log.at(committed_)->written) < *settings_.synchronous_timeout) return;
   is_degraded_ = true;
-  ctx.record(kCommitModeChanged, kNoNode, 1);
+  ctx.record(kCommitModeChanged, {.is_asynchronous = true});
   advance_commit(ctx);
 }
 

@@ -47,7 +47,7 @@ class LifecycleMeasure final : public Measure {
 
   void on_record(const Record& record) override {
     if (kProbeFailures.contains(record.name)) return probe_failures_.add(record.time);
-    if (record.name == kStarting.id() && record.a > 0) restarts_.add(record.time);
+    if (kStarting.is(record) && kStarting.of(record).restarts > 0) restarts_.add(record.time);
     if (record.name == kReady.id())
       ready_.insert(record.node);
     else

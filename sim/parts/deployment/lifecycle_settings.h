@@ -6,11 +6,9 @@
 #include <vector>
 
 #include "base/core/parameters.h"
+#include "parts/deployment/deployment_events.h"
 
 namespace orrery::deployment {
-
-// The values appear in Records.
-enum class ProbeType : std::uint8_t { liveness, readiness, startup };
 
 // What answers a probe: the server, the kernel of its machine, or a command in its container.
 enum class ProbeHandler : std::uint8_t { request, tcp, exec };

@@ -17,7 +17,6 @@ enum class Phase : std::uint8_t { vacant, pending, starting, ready, not_ready, b
 // In the order of Phase.
 inline constexpr Name kPhaseEvents[] = {kVacant, kPending, kStarting, kReady, kNotReady, kBackingOff, kTerminating};
 
-constexpr Name event_of(Phase phase) { return kPhaseEvents[static_cast<std::size_t>(phase)]; }
 inline bool begins_phase(NameId event) { return std::ranges::count(kPhaseEvents, event, &Name::id) > 0; }
 // The node gets an instance, or loses it.
 inline bool changes_vacancy(NameId event) { return event == kVacant.id() || event == kPending.id(); }

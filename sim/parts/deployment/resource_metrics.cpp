@@ -56,7 +56,7 @@ class ResourceMeasure final : public Measure {
 
   void on_record(const Record& record) override {
     Process& process = processes_.try_emplace(record.node, window()).first->second;
-    if (record.name == resources::kMemoryUse.id()) process.memory = record.a;
+    if (record.name == resources::kMemoryUse.id()) process.memory = record.as<records::State>().value;
     if (record.name == resources::kThrottled.id()) ++process.throttled;
     if (record.name == resources::kOutOfMemory.id()) kills_.add(record.time);
     if (record.name == resources::kCpuSampled.id()) add_sample(process, record);
@@ -90,9 +90,10 @@ class ResourceMeasure final : public Measure {
   void add_sample(Process& process, const Record& sample) {
     // A sample describes the time before it.
     const Instant time = std::max(Instant(), sample.time - Duration::nanoseconds(1));
-    process.used.add(time, sample.a);
-    process.allowed.add(time, sample.b);
-    periods_.add(time, sample.c);
+    const resources::CpuSampled cpu = resources::kCpuSampled.of(sample);
+    process.used.add(time, cpu.cpu_time.nanoseconds());
+    process.allowed.add(time, cpu.allowed_cpu_time.nanoseconds());
+    periods_.add(time, cpu.periods);
     throttled_.add(time, std::exchange(process.throttled, 0));
     memory_.add(time, process.memory);
   }

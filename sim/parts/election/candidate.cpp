@@ -38,7 +38,7 @@ bool Candidate::on_timer(Context& ctx, TimerId timer) {
   if (timer == deadline_timer_)
     step_down(ctx, StepDownReason::renewal_failed);
   else if (timer == expiry_timer_)
-    ctx.record(kLeaseOutlived, kNoNode);
+    ctx.record(kLeaseOutlived);
   else
     return client_.on_timer(ctx, timer);
   return true;
@@ -83,7 +83,7 @@ void Candidate::set_timers(Context& ctx) {
 void Candidate::record_lease(Context& ctx) {
   const Duration left = deadline_ - ctx.clock();
   const Duration margin = settings_.lease_duration - settings_.renew_deadline;
-  ctx.record(kLeaseRenewed, kNoNode, (left + margin).nanoseconds(), left.nanoseconds(), token_);
+  ctx.record(kLeaseRenewed, {.expires_in = left + margin, .gives_up_in = left, .token = token_});
 }
 
 void Candidate::become_leader(Context& ctx, std::int64_t token) {
@@ -92,12 +92,12 @@ void Candidate::become_leader(Context& ctx, std::int64_t token) {
   set_timers(ctx);
   ctx.expose(kFencingToken, token);
   ctx.expose(kCandidateRole, kLeader);
-  ctx.record(kLeadershipAcquired, kNoNode, token);
+  ctx.record(kLeadershipAcquired, {.token = token});
 }
 
 void Candidate::step_down(Context& ctx, StepDownReason reason) {
   if (token_ == 0) return;
-  ctx.record(kLeadershipLost, kNoNode, std::exchange(token_, 0), static_cast<std::int64_t>(reason));
+  ctx.record(kLeadershipLost, {.token = std::exchange(token_, 0), .reason = reason});
   ctx.cancel_timer(deadline_timer_);
   ctx.cancel_timer(expiry_timer_);
   has_unsaved_ = false;

@@ -14,13 +14,30 @@ inline constexpr Field kRole{kRoleField, ValueType::name, kRoles};
 inline constexpr Field kTerm{"term", ValueType::integer, {}, Shown::as_epoch};
 inline constexpr Field kVotedFor{"voted_for", ValueType::node};  // kNoNode: no vote in this term
 
-// In every event a is the term that it belongs to.
-inline constexpr DomainEvent kCampaignStarted{"campaign_started", Tone::undecided, Weight::story,
-                                              "starts an election for term {a}[ after {waited} without a heartbeat]"};
-// A vote is durable and given. peer: the candidate, which may be the voter itself.
-inline constexpr DomainEvent kVoteGranted{"vote_granted", Tone::plain, Weight::detail, "votes for {peer} in term {a}"};
-// b: votes held.
-inline constexpr DomainEvent kBecameLeader{"became_leader", Tone::in_charge, Weight::story,
-                                           "becomes leader of term {a} with {b} vote{s}[; deciding vote from {from}]"};
+struct InTerm {
+  std::int64_t term = 0;
+  ORRERY_FIELDS(_, term, _, _);
+};
+inline constexpr EventOf<InTerm> kCampaignStarted{
+    "campaign_started", Tone::undecided, Weight::story,
+    "starts an election for term {term}[ after {waited} without a heartbeat]"};
+
+struct VoteGranted {
+  NodeId candidate = kNoNode;  // may be the voter itself
+  std::int64_t term = 0;
+  ORRERY_FIELDS(candidate, term, _, _);
+};
+// A vote is durable and given.
+inline constexpr EventOf<VoteGranted> kVoteGranted{"vote_granted", Tone::plain, Weight::detail,
+                                                   "votes for {candidate} in term {term}"};
+
+struct CampaignResult {
+  std::int64_t term = 0;
+  std::int64_t votes = 0;  // that the candidate holds
+  ORRERY_FIELDS(_, term, votes, _);
+};
+inline constexpr EventOf<CampaignResult> kBecameLeader{
+    "became_leader", Tone::in_charge, Weight::story,
+    "becomes leader of term {term} with {votes} vote{s}[; deciding vote from {from}]"};
 
 }  // namespace orrery::election

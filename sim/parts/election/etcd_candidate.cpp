@@ -27,7 +27,7 @@ void EtcdCandidate::on_etcd_response(Context& ctx, std::uint64_t ticket, const e
 
 void EtcdCandidate::on_elected(Context& ctx, const etcd::Elected& elected) {
   if (!is_waiting() || elected.create_revision != revision()) return;
-  ctx.record(kCandidateWoken, kNoNode);
+  ctx.record(kCandidateWoken);
   confirm(ctx);
 }
 

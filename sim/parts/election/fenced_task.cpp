@@ -23,11 +23,14 @@ void FencedTask::before_call(Context&, const steps::Step& step, Operation& opera
 void FencedTask::after_call(Context& ctx, const steps::Step& step, NodeId target, const CallEnd& end) {
   if (!is_writing_[&step]) return;
   if (end.is_ok && !end.result.is_duplicate && end.result.version > 0) {
-    ctx.record(election::kLeaderWrote, target, work_token_, end.key, end.result.version);
-    if (is_work_stale()) ctx.record(election::kLateWriteAccepted, target, work_token_, end.key);
+    ctx.record(election::kLeaderWrote,
+               {.store = target, .token = work_token_, .key = end.key, .version = end.result.version});
+    if (is_work_stale())
+      ctx.record(election::kLateWriteAccepted, {.store = target, .token = work_token_, .key = end.key});
   }
   if (!is_stale_token(end.result)) return;
-  ctx.record(election::kWriteFenced, target, work_token_, end.key, end.result.redirect.epoch);
+  ctx.record(election::kWriteFenced,
+             {.store = target, .token = work_token_, .key = end.key, .highest_token = end.result.redirect.epoch});
   if (!is_work_stale()) candidate()->on_fenced(ctx);
 }
 

@@ -11,16 +11,36 @@ namespace orrery {
 
 namespace election {
 
-// peer: the first node of the called group, a: the writer's token, whether or not it was sent, b: the key.
-// c: the key's new version.
-inline constexpr DomainEvent kLeaderWrote{"leader_wrote", Tone::plain, Weight::detail,
-                                          "has written key {b} as the leader with token {a}"};
+// In these events `store` is the first node of the called group, and `token` is the writer's, whether or not it was
+// sent.
+struct LeaderWrote {
+  NodeId store = kNoNode;
+  std::int64_t token = 0, key = 0;
+  std::int64_t version = 0;  // the key's new version
+  ORRERY_FIELDS(store, token, key, version);
+};
+inline constexpr EventOf<LeaderWrote> kLeaderWrote{"leader_wrote", Tone::plain, Weight::detail,
+                                                   "has written key {key} as the leader with token {token}"};
+
+struct LateWriteAccepted {
+  NodeId store = kNoNode;
+  std::int64_t token = 0, key = 0;
+  ORRERY_FIELDS(store, token, key, _);
+};
 // Follows kLeaderWrote if the writer has stepped down meanwhile.
-inline constexpr DomainEvent kLateWriteAccepted{"late_write_accepted", Tone::failing, Weight::story,
-                                                "has its write of key {b} accepted, although it no longer leads"};
-// c: the highest token that the store has seen.
-inline constexpr DomainEvent kWriteFenced{"write_fenced", Tone::failing, Weight::story,
-                                          "has its write rejected: its fencing token {a} is lower than {c}"};
+inline constexpr EventOf<LateWriteAccepted> kLateWriteAccepted{
+    "late_write_accepted", Tone::failing, Weight::story,
+    "has its write of key {key} accepted, although it no longer leads"};
+
+struct WriteFenced {
+  NodeId store = kNoNode;
+  std::int64_t token = 0, key = 0;
+  std::int64_t highest_token = 0;  // that the store has seen
+  ORRERY_FIELDS(store, token, key, highest_token);
+};
+inline constexpr EventOf<WriteFenced> kWriteFenced{
+    "write_fenced", Tone::failing, Weight::story,
+    "has its write rejected: its fencing token {token} is lower than {highest_token}"};
 
 }  // namespace election
 

@@ -76,7 +76,7 @@ void KubernetesCandidate::on_polled(Context& ctx, const std::vector<etcd::KeyVal
   may_hold_ = !is_held_by_other_ || age >= settings().lease_duration;
   ctx.expose(kCandidateRole, may_hold_ ? kCandidate : kFollower);
   if (!may_hold_) return wait(ctx);
-  ctx.record(kTakeoverStarted, kNoNode);
+  ctx.record(kTakeoverStarted);
   sent_ = ctx.clock();
   const etcd::Compare is_unchanged{.target = etcd::Target::mod, .range = {key()}, .number = observed_};
   etcd::Txn takeover{{is_unchanged}, writes(ctx, identity_), {}};

@@ -23,8 +23,8 @@ class LeaderHistory {
   std::optional<Period> follow(const Record& record, const Word& leader) {
     const bool is_role = record.kind == RecordKind::state && record.name == kRoleField.id();
     if (!is_role && record.kind != RecordKind::crashed) return std::nullopt;
-    const bool has_changed =
-        is_role && record.a == leader.value() ? leaders_.insert(record.node).second : leaders_.erase(record.node) > 0;
+    const bool leads = is_role && record.as<records::State>().value == leader.value();
+    const bool has_changed = leads ? leaders_.insert(record.node).second : leaders_.erase(record.node) > 0;
     if (!has_changed) return std::nullopt;
     return std::exchange(current_, {record, leaders_.size()});
   }

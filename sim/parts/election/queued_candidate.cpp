@@ -18,7 +18,7 @@ void QueuedCandidate::leave(Context& ctx) {
 void QueuedCandidate::on_queued(Context& ctx, std::int64_t revision) {
   revision_ = revision;
   ctx.expose(kCandidateRole, kFollower);
-  ctx.record(kCandidateQueued, kNoNode, revision, client().session());
+  ctx.record(kCandidateQueued, {.revision = revision, .lease = client().session()});
 }
 
 void QueuedCandidate::on_first(Context& ctx) {

@@ -31,7 +31,7 @@ void ZooKeeperCandidate::on_zookeeper_response(Context& ctx, std::uint64_t ticke
 
 void ZooKeeperCandidate::on_zookeeper_event(Context& ctx, const zookeeper::WatchEvent&) {
   if (!is_waiting()) return;
-  ctx.record(kCandidateWoken, kNoNode);
+  ctx.record(kCandidateWoken);
   list(ctx);
 }
 

@@ -2,8 +2,8 @@
 //
 // A client's request to a replicated service bears the number of the operation that it serves: what Context::invoke()
 // gave, which no operation of the run bears a second time, also after a crash of the client. So the (client, number) of
-// entry_applied is the (node, a) of the operation's Records. An operation that is open when its client crashes ends
-// there, with an outcome that nobody knows.
+// entry_applied is the (node, operation) of the operation's Records. An operation that is open when its client crashes
+// ends there, with an outcome that nobody knows.
 #pragma once
 
 #include <cstdint>
@@ -35,7 +35,7 @@ inline constexpr Name kAdd{"add"};  // invoked: what is to be added; ok: the sum
 
 // Writes a new register, whose key the store draws: no register's history tells of it.
 inline constexpr Name kCreate{"create"};
-// An event, with the operation's number as a: its `ok` that follows comes in part from a fallback.
+// An event with the field of records::OfOperation. The operation's `ok` that follows comes in part from a fallback.
 inline constexpr Name kFallbackUsed{"part_answered"};
 
 }  // namespace orrery::client_history

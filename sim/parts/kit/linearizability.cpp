@@ -76,20 +76,21 @@ void Linearizability::on_finish(Instant) {
 }
 
 void Linearizability::invoke(const Record& record, std::size_t client) {
+  const auto invoked = record.as<records::Invoked>();
   if (record.name == client_history::kCreate.id()) {
-    creating_.emplace(client, record.a);
+    creating_.emplace(client, invoked.operation);
     return;
   }
   // Reads of many keys say nothing of the value of one.
   const bool reads_many =
       record.name == store_operations::kGetMany.id() || record.name == store_operations::kCount.id();
   if (reads_many) return;
-  const auto key = keys_.try_emplace(record.b).first;
+  const auto key = keys_.try_emplace(invoked.key).first;
   Register& of_key = key->second;
   if (!of_key.is_judged) return;
   const auto operation = operation_named(record.name);
   if (!operation) {
-    doubt(record, "key " + std::to_string(record.b) + " is no longer checked: " + clients_.name(client) +
+    doubt(record, "key " + std::to_string(invoked.key) + " is no longer checked: " + clients_.name(client) +
                       "'s operation is not a register operation");
     judge_no_further(of_key);
     return;
@@ -100,21 +101,23 @@ void Linearizability::invoke(const Record& record, std::size_t client) {
     spare_.pop_back();
     of_key.history->restart(of_key.value);
   }
-  const std::int64_t value = record.name == store_operations::kDelete.id() ? 0 : record.c;
+  const std::int64_t value = record.name == store_operations::kDelete.id() ? 0 : invoked.value;
   open_[client].insert_or_assign(
-      record.a,
-      Open{key, of_key.history->invoke(*operation, value, record), {record.b, value, record.node, *operation}});
+      invoked.operation,
+      Open{key, of_key.history->invoke(*operation, value, record), {invoked.key, value, record.node, *operation}});
 }
 
 // One of unknown outcome may have created any register.
 void Linearizability::complete_create(const Record& record, std::size_t client) {
-  if (record.kind == RecordKind::info || creating_.erase({client, record.a}) == 0) return;
-  if (record.kind == RecordKind::ok) judge_no_further(keys_[record.c]);
+  const auto completed = record.as<records::Completed>();
+  if (record.kind == RecordKind::info || creating_.erase({client, completed.operation}) == 0) return;
+  if (record.kind == RecordKind::ok) judge_no_further(keys_[completed.value]);
 }
 
 void Linearizability::complete(const Record& record, std::size_t client) {
   complete_create(record, client);
-  const auto ended = open_[client].extract(record.a);
+  const auto completed = record.as<records::Completed>();
+  const auto ended = open_[client].extract(completed.operation);
   if (ended.empty()) return;
   const Open& open = ended.mapped();
   RegisterHistory* const history = open.key->second.history.get();
@@ -122,9 +125,9 @@ void Linearizability::complete(const Record& record, std::size_t client) {
   const auto outcome = record.kind == RecordKind::ok       ? RegisterHistory::Outcome::ok
                        : record.kind == RecordKind::failed ? RegisterHistory::Outcome::failed
                                                            : RegisterHistory::Outcome::unknown;
-  history->complete(open.call, outcome, record.c, record);
+  history->complete(open.call, outcome, completed.value, record);
   const Call& call = open.details;
-  remember({call.key, call.argument, call.client, call.operation, outcome, record.c, record.time, record.id});
+  remember({call.key, call.argument, call.client, call.operation, outcome, completed.value, record.time, record.id});
   judge(open.key);
 }
 

@@ -35,7 +35,7 @@ void EventMeasure::on_record(const Record& record) {
     if (row.sampled == nullptr)
       counts_[row.metric].add(record.time);
     else
-      samples_[row.metric].add(record.time, record.*row.sampled);
+      samples_[row.metric].add(record.time, row.sampled(record));
   }
 }
 

@@ -31,7 +31,7 @@ class EventMeasure : public Measure {
  private:
   struct Row {
     std::size_t metric;             // its position
-    std::int64_t Record::*sampled;  // nullptr: the event is counted
+    std::int64_t (*sampled)(const Record& event);  // nullptr: the event is counted
   };
   std::span<const Metric> metrics_;
   FlatTable<std::vector<Row>> rows_;  // by event

@@ -46,8 +46,9 @@ void TrafficMeasure::on_record(const Record& record) {
   if (record.kind == RecordKind::timer_fired) timers_.add(record.time);
   if (record.kind == RecordKind::dropped) dropped_.add(record.time);
   if (record.kind != RecordKind::delivered) return;
-  bytes_.add(record.time, record.b);
-  delay_.add(record.time, (record.time - Instant::nanoseconds(record.a)).nanoseconds());
+  const auto delivered = record.as<records::Delivered>();
+  bytes_.add(record.time, delivered.bytes);
+  delay_.add(record.time, (record.time - delivered.sent).nanoseconds());
 }
 
 std::optional<double> TrafficMeasure::figure(std::string_view metric, std::string_view statistic) const {

@@ -64,11 +64,15 @@ class CountedEvents {
   std::array<NameId, 8> ids_ = {};
 };
 
-// A number that an event bears: {kForwarded, &Record::b}.
+// A field of an event: sampled<&Forwarded::delay>(kForwarded).
 struct SampledNumber {
   DomainEvent event = {};
-  std::int64_t Record::*number = nullptr;
+  std::int64_t (*number)(const Record& event) = nullptr;
 };
+template <auto kField, class Fields>
+constexpr SampledNumber sampled(const EventOf<Fields>& event) {
+  return {event, [](const Record& record) { return field_words::word_of(record.as<Fields>().*kField); }};
+}
 
 enum class Aggregation : std::uint8_t {
   total,     // a sum since the start

@@ -17,7 +17,7 @@ void NoLostWrites::on_batch(const RecordBatch& batch) {
     else if (record.kind == RecordKind::ok)
       succeed(record, *client);
     else if (record.kind == RecordKind::failed || record.kind == RecordKind::info || is_fallback)
-      open_[*client].erase(record.a);
+      open_[*client].erase(record.as<records::OfOperation>().operation);
     else if (record.kind == RecordKind::crashed)
       open_[*client].clear();
   }
@@ -29,15 +29,17 @@ void NoLostWrites::invoke(const Record& record, std::size_t client) {
     if (record.name == other.id()) return;
   const bool is_read = record.name == client_history::kGet.id();
   if (is_read && stale_readers_.position(record.node)) return;
-  const std::int64_t* version = acknowledged_.find(static_cast<std::uint64_t>(record.b));
-  open_[client][record.a] = {record.b, version == nullptr ? 0 : *version, is_read};
+  const auto invoked = record.as<records::Invoked>();
+  const std::int64_t* version = acknowledged_.find(static_cast<std::uint64_t>(invoked.key));
+  open_[client][invoked.operation] = {invoked.key, version == nullptr ? 0 : *version, is_read};
 }
 
 void NoLostWrites::succeed(const Record& record, std::size_t client) {
-  const auto ended = open_[client].extract(record.a);
+  const auto ok = record.as<records::Completed>();
+  const auto ended = open_[client].extract(ok.operation);
   if (ended.empty()) return;
   const auto [key, acknowledged, is_read] = ended.mapped();
-  const std::int64_t version = record.b;
+  const std::int64_t version = ok.version;
   // A service that deduplicates a write by itself responds without a version.
   if (!is_read && version == 0) return;
   if (acknowledged > 0) exercise();

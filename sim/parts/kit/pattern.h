@@ -26,7 +26,7 @@ struct Explanation {
 
 // An event that can tell how a harm came about (run/findings/clues.h).
 struct Clue {
-  // The event of a `refusal` ends an attempt, and has the operation's number in a. A `queue` is a field with the number
+  // The event of a `refusal` ends an attempt, and begins with its `operation`. A `queue` is a field with the number
   // of waiting requests. Both are evidence of single requests. The other stages are circumstances of an incident.
   enum Stage : std::uint8_t { origin, refusal, failure, queue, reaction, recovery };
 
@@ -39,7 +39,13 @@ struct Clue {
   std::string_view told;
   bool (*counts)(const Record&) = nullptr;  // nullptr: every such event
 };
-inline bool has_amount(const Record& event) { return event.a > 0; }
+// The first fields of any event, as its clue reads them.
+struct ClueFields {
+  NodeId peer = kNoNode;
+  std::int64_t amount = 0, detail = 0;  // {a} and {b}
+  ORRERY_FIELDS(peer, amount, detail, _);
+};
+inline bool has_amount(const Record& event) { return event.as<ClueFields>().amount > 0; }
 
 struct Pattern {
   std::string_view name;         // "leader-election", as the folder of its scenarios

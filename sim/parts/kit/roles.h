@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/core/fields.h"
 #include "base/core/name.h"
 #include "base/core/parameters.h"
 
@@ -132,13 +133,23 @@ struct ConsumerRole {
 // The group promises to have exactly one leader: one for each replica set, or for each partition. A node leads while
 // its field `role` has a word of Standing::in_charge.
 struct LeaderRole {
+  struct Members {
+    std::int64_t version = 0;
+    std::uint64_t positions = 0;  // a bit for each member
+    ORRERY_FIELDS(_, version, _, positions);
+  };
+  struct Appointment {
+    std::int64_t partition = 0, epoch = 0;
+    ORRERY_FIELDS(_, partition, epoch, _);
+  };
+
   Duration election;                 // the longest ordinary time from the failure of a leader until the next one leads
   std::string_view role = "leader";  // as a finding calls it
   // For how long a deposed leader may go on. It is unset if an invariant of the kind judges a second leader.
   std::optional<Duration> handover = {};
-  // An event that tells the members, of which a leader needs a majority. a: its version, c: a bit for each position.
+  // An event that tells the members, of which a leader needs a majority. It has the fields of Members.
   Name members_told = {};
-  // An event that replaces the field `role`: its node leads the partition a in the epoch b.
+  // An event that replaces the field `role`: its node leads a partition. It has the fields of Appointment.
   Name partition_led = {};
 };
 

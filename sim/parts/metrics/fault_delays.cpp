@@ -36,9 +36,10 @@ class WriteGapMeasure final : public Measure {
   bool reads(RecordKind kind, NameId) const override { return is_of_operation(kind); }
   void on_record(const Record& record) override {
     if (record.time >= window().end) return;
+    const std::int64_t operation = record.as<records::OfOperation>().operation;
     // Only the invocation names the operation.
-    const bool is_write = record.kind == RecordKind::invoked ? !is_query(record.name) && open_.insert(record.a).second
-                                                             : open_.erase(record.a) > 0;
+    const bool is_write = record.kind == RecordKind::invoked ? !is_query(record.name) && open_.insert(operation).second
+                                                             : open_.erase(operation) > 0;
     if (!is_write) return;
     writes_.add(record.time);
     if (record.kind == RecordKind::ok) gaps_.add(std::exchange(since_, record.time), record.time);

@@ -86,15 +86,17 @@ void LeaderWatch::take(const Record& record) {
 
 void LeaderWatch::take_event(const Record& record) {
   if (record.name == leadership_.partition_led.id()) {
-    Post& post = post_of_partition(record.a);
-    if (record.b < post.epoch) return;
-    post.epoch = record.b;
+    const auto led = record.as<LeaderRole::Appointment>();
+    Post& post = post_of_partition(led.partition);
+    if (led.epoch < post.epoch) return;
+    post.epoch = led.epoch;
     post.history.appoint(record);
     return update(post, record.time);
   }
-  if (group_.nodes.size() > kMemberBits || record.a < members_version_) return;
-  members_version_ = record.a;
-  members_ = static_cast<std::uint64_t>(record.c);
+  const auto members = record.as<LeaderRole::Members>();
+  if (group_.nodes.size() > kMemberBits || members.version < members_version_) return;
+  members_version_ = members.version;
+  members_ = members.positions;
   update(post_of(record.node), record.time);
 }
 
@@ -115,7 +117,7 @@ void LeaderWatch::take_life_cycle(const Record& record) {
 }
 
 void LeaderWatch::take_fault(const Record& record, const FaultVictims& victims) {
-  const FaultVerb* verb = find_general_verb(NameId{static_cast<std::uint32_t>(record.a)});
+  const FaultVerb* verb = find_general_verb(record.as<records::Fault>().verb);
   if (verb == nullptr || verb->impact != FaultImpact::cuts) return;
   // A bridge leaves a path between all nodes.
   const bool is_isolation = verb->name == kIsolateVerb;

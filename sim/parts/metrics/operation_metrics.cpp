@@ -133,10 +133,10 @@ void OperationsMeasure::on_record(const Record& record) {
 void OperationsMeasure::on_event(const Record& record) {
   if (record.name == kStartedLate.id()) {
     if (Open* late = open_.find(operation_key(record)))
-      late->intended = late->intended - Duration::nanoseconds(record.b);
+      late->intended = late->intended - kStartedLate.of(record).delay;
   } else if (record.name == calls::kPartAnswered.id()) {
     if (Open* answered = open_.find(operation_key(record))) answered->is_partial = true;
-  } else if (record.name != calls::kAttempted.id() || record.b > 1) {
+  } else if (record.name != calls::kAttempted.id() || calls::kAttempted.of(record).attempt > 1) {
     const Open* open = open_.find(operation_key(record));
     (record.name == kRedirected.id() ? redirects_ : retries_)
         .add(window().date_of_request(open != nullptr ? open->intended : record.time, record.time));

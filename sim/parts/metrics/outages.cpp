@@ -115,10 +115,11 @@ std::optional<Outages::Told> Outages::follow(const Record& record) {
   } else if (record.kind == RecordKind::invoked) {
     ++own.all;
     if (++group.open.all == 1) group.busy_since = record.time;
-    last_operation_ = record.a;
+    last_operation_ = record.as<records::Invoked>().operation;
     if (!group.since) group.since = record.time;
   } else if (own.all > 0) {
-    const bool has_waited = group.outage && record.a <= group.outage->last_waiting && own.waiting > 0;
+    const std::int64_t operation = record.as<records::Completed>().operation;
+    const bool has_waited = group.outage && operation <= group.outage->last_waiting && own.waiting > 0;
     for (Open* open : {&own, &group.open}) *open = {open->all - 1, open->waiting - (has_waited ? 1 : 0)};
     told = on_end(position, record);
   }

@@ -69,11 +69,12 @@ std::optional<ReadAge> ReadAges::follow(const Record& record) {
   if (!ended || record.kind != RecordKind::ok) return {};
   ++step_;
   const Open& operation = *ended;
-  const auto found = record.b > 0 ? keys_.try_emplace(operation.key).first : keys_.find(operation.key);
+  const std::int64_t version = record.as<records::Completed>().version;
+  const auto found = version > 0 ? keys_.try_emplace(operation.key).first : keys_.find(operation.key);
   if (found == keys_.end()) return {};
   Key& key = found->second;
   const bool is_read = operation.name == client_history::kGet.id();
-  if (record.b <= 0) {
+  if (version <= 0) {
     if (!is_read || key.writes.empty() || key.writes.front().seen > operation.begun) return {};
     // A deletion may leave nothing that has a version.
     if (key.deletion != kNoWrite && key.writes[key.deletion].seen < operation.begun)
@@ -99,16 +100,19 @@ void ReadAges::begin(const Record& invoked) {
   const auto ended = sessions_.find(invoked.node);
   const std::int64_t session =
       Digest().add(index(invoked.node)).add(ended == sessions_.end() ? 0 : ended->second).value();
-  open_.set(operation_key(invoked), {invoked.time, ++step_, invoked.name, invoked.b, session});
-  if (invoked.name == client_history::kAdd.id()) keys_[invoked.b].has_updates = true;
+  const auto request = invoked.as<records::Invoked>();
+  open_.set(operation_key(invoked), {invoked.time, ++step_, invoked.name, request.key, session});
+  if (invoked.name == client_history::kAdd.id()) keys_[request.key].has_updates = true;
   if (invoked.name != client_history::kPut.id()) return;
-  keys_[invoked.b].has_puts = true;
-  const auto [begun, count, write] = puts_.find({invoked.c, invoked.b}).value_or(PackedMap<2, 3>::Value{step_, 0, -1});
-  puts_.set({invoked.c, invoked.b}, {begun, count + 1, write});
+  keys_[request.key].has_puts = true;
+  const auto [begun, count, write] =
+      puts_.find({request.value, request.key}).value_or(PackedMap<2, 3>::Value{step_, 0, -1});
+  puts_.set({request.value, request.key}, {begun, count + 1, write});
 }
 
 std::size_t ReadAges::identify(Key& key, const Open& operation, const Record& ok) {
-  const std::int64_t version = ok.b, value = ok.c;
+  const auto result = ok.as<records::Completed>();
+  const std::int64_t version = result.version, value = result.value;
   const auto same = std::ranges::equal_range(key.versions, version, {}, [](const auto& one) { return one.first; });
   // Without puts, another value at the same version is a view's wrong sum, and not another write.
   for (const auto& [number, write] : same)

@@ -13,11 +13,11 @@ void RequestAges::read(const Record& record) {
     proxies_.erase(record.node);
   } else if (record.kind != RecordKind::event) {
     return;
-  } else if (record.name == kForwarded.id()) {
-    proxies_[record.node].open[record.a].push_back({record.c, false});
+  } else if (const auto forwarded = kForwarded.in(record)) {
+    proxies_[record.node].open[forwarded->operation].push_back({forwarded->client, false});
   } else if (record.name == kOldPoliciesUsed.id()) {
     announced_ = record.id;
-  } else if (record.name == kPoliciesSet.id() && record.c == 0) {
+  } else if (kPoliciesSet.is(record) && kPoliciesSet.of(record).change == 0) {
     proxies_.try_emplace(record.node);
   } else if (is_change(record) && proxies_.contains(record.node)) {
     Proxy& proxy = proxies_[record.node];
@@ -26,7 +26,7 @@ void RequestAges::read(const Record& record) {
       for (Request& request : requests) request.is_old = true;
   } else if (end_of(record)) {
     Requests& open = proxies_[record.node].open;
-    const auto requests = open.find(record.a);
+    const auto requests = open.find(record.as<ProxyResponse>().operation);
     if (requests == open.end()) return;
     requests->second.erase(requests->second.begin());
     if (requests->second.empty()) open.erase(requests);
@@ -37,10 +37,11 @@ bool RequestAges::may_be_old(const Record& record) const {
   const auto proxy = proxies_.find(record.node);
   if (proxy == proxies_.end()) return announced_ && record.id == RecordId{static_cast<std::uint64_t>(*announced_) + 1};
   if (!proxy->second.was_changed) return false;
-  const auto requests = proxy->second.open.find(record.a);
+  const auto attempt = record.as<CallAttempt>();
+  const auto requests = proxy->second.open.find(attempt.operation);
   if (requests == proxy->second.open.end()) return true;
   return std::any_of(requests->second.begin(), requests->second.end(),
-                     [&](const Request& request) { return request.client == record.c && request.is_old; });
+                     [&](const Request& request) { return request.client == attempt.client && request.is_old; });
 }
 
 }  // namespace orrery

@@ -17,18 +17,18 @@ class RequestAges {
  public:
   // Of proxies' Records, in their order; of others' it takes no notice.
   void read(const Record& record);
-  // Whether the Record, an event of calls with the operation in a and the client in c, may be of a request from before
+  // Whether the Record, an event with the `operation` and `client` of a CallAttempt, may be of a request from before
   // the latest change. Requests of one operation that cannot be told apart are all taken to be.
   bool may_be_old(const Record& record) const;
 
   // An operator has set policies: those from before are not in force any more.
   static bool is_change(const Record& record) {
-    return record.kind == RecordKind::event && record.name == ambassador::kPoliciesSet.id() && record.c != 0;
+    return calls::kPoliciesSet.is(record) && calls::kPoliciesSet.of(record).change != 0;
   }
 
  private:
   struct Request {
-    std::int64_t client;
+    NodeId client;
     bool is_old;
   };
   // By the number of the operation.

@@ -40,11 +40,9 @@ Instant RequestEventMeasure::date_of(const Record& event) {
   if (!begins && !is_ending(event)) return event.time;
 
   constexpr std::uint64_t kBits = 64;
-  const auto operation = static_cast<std::uint64_t>(event.a);
+  const auto operation = static_cast<std::uint64_t>(event.as<records::OfOperation>().operation);
   const std::uint64_t bit = std::uint64_t{1} << (operation % kBits);
-  Record block = event;
-  block.a = static_cast<std::int64_t>(operation / kBits);
-  const std::uint64_t key = operation_key(block);
+  const std::uint64_t key = operation_key(event.node, operation / kBits);
   if (!beginnings_.contains(key)) {
     if (!begins || event.time >= window().end) return event.time;
     beginnings_.set(key, {});

@@ -31,8 +31,8 @@ class RequestEventMeasure : public EventMeasure {
  protected:
   // For an event that says how long it has taken.
   virtual std::optional<Duration> length_of(const Record& /*event*/) const { return std::nullopt; }
-  // For events that only name their operation, in `a`. An ending belongs to the latest beginning of that operation at
-  // its node. The measure must read both.
+  // For events that only name their operation, as records::OfOperation does. An ending belongs to the latest beginning
+  // of that operation at its node. The measure must read both.
   virtual bool is_beginning(const Record& /*event*/) const { return false; }
   virtual bool is_ending(const Record& /*event*/) const { return false; }
 

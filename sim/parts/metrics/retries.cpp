@@ -25,8 +25,9 @@ Retries::Retries(const RunInfo& info, const std::vector<std::uint32_t>& groups) 
 Retries::Attempt& Retries::kept(const Record& attempt) {
   if (attempts_.empty()) attempts_.resize(kAttemptsKept);
   constexpr std::uint64_t kSpread = 0x9e3779b97f4a7c15;  // 2^64 over the golden ratio: neighbours end up far apart
+  const calls::Attempted sent = calls::kAttempted.of(attempt);
   const std::uint64_t key =
-      static_cast<std::uint64_t>(attempt.a) * 31 + static_cast<std::uint64_t>(attempt.c) * 17 + index(attempt.node);
+      static_cast<std::uint64_t>(sent.operation) * 31 + std::uint64_t{index(sent.client)} * 17 + index(attempt.node);
   return attempts_[(key * kSpread >> 32) % kAttemptsKept];
 }
 
@@ -68,20 +69,22 @@ std::string Retries::again_text(const Group& group) const {
 }
 
 void Retries::follow(const Record& record) {
-  if (record.kind != RecordKind::event || record.name != calls::kAttempted.id()) return;
+  const auto sent = calls::kAttempted.in(record);
+  if (!sent) return;
   Group& group = followed_[groups_[index(record.node)]];
   Attempt& before = kept(record);
-  if (record.b == 1) {
+  if (sent->attempt == 1) {
     ++group.calls;
   } else {
     ++group.again;
-    const bool is_known = before.caller == record.node && before.operation == record.a && before.client == record.c;
+    const bool is_known =
+        before.caller == record.node && before.operation == sent->operation && before.client == sent->client;
     if (is_known && index(before.callee) < info_->nodes.size()) {
       group.blamed.resize(info_->nodes.size());
       ++group.blamed[index(before.callee)];
     }
   }
-  before = {record.node, record.a, record.c, record.peer};
+  before = {record.node, sent->operation, sent->client, sent->next};
 }
 
 }  // namespace orrery

@@ -40,8 +40,8 @@ class Retries {
   // not known any more, and nobody is blamed for it.
   struct Attempt {
     NodeId caller = kNoNode;
-    std::int64_t operation = 0, client = 0;
-    NodeId callee = kNoNode;
+    std::int64_t operation = 0;
+    NodeId client = kNoNode, callee = kNoNode;
   };
   static constexpr std::size_t kAttemptsKept = 4096;
   struct Group {

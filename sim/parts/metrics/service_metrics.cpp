@@ -159,7 +159,7 @@ constexpr Metric kOfRequests[] = {
      .form = MetricForm::histogram,
      .help = "Time that a request waited for the server's `lock`. Requests that did not wait, or timed out, are not "
              "counted",
-     .samples = {kLockAwaited, &Record::b},
+     .samples = sampled<&RequestWait::wait>(kLockAwaited),
      .summary = "p99",
      .policy = "lock",
      .caption = {"wait for the lock[ of ]", Aggregation::trailing, Better::lower}},
@@ -215,8 +215,8 @@ class CallsMeasure final : public RequestEventMeasure {
   // A call is counted with its first attempt, sent or refused, or where it comes to none: it was too late for any, or
   // the cache knew the answer.
   static bool begins_call(const Record& event) {
-    return (kAttempts.contains(event.name) && event.b == 1) || (event.name == kGaveUp.id() && event.b == 0) ||
-           event.name == kCacheHit.id();
+    return (kAttempts.contains(event.name) && event.as<CallAttempt>().attempt == 1) ||
+           (event.name == kGaveUp.id() && kGaveUp.of(event).attempts == 0) || event.name == kCacheHit.id();
   }
   bool is_beginning(const Record& event) const override { return begins_call(event); }
   bool is_ending(const Record& event) const override { return CountedEvents(kGaveUp, kFellBack).contains(event.name); }
@@ -257,12 +257,12 @@ class RequestsMeasure final : public RequestEventMeasure {
   bool reads_event(NameId name) const override { return name == kEffectApplied.id(); }
   std::optional<Duration> length_of(const Record& event) const override {
     constexpr CountedEvents kAfterWait{kCodelDropped, kRequestExpired, kLockAwaited, kLockTimedOut};
-    return kAfterWait.contains(event.name) ? std::optional(Duration::nanoseconds(event.b)) : std::nullopt;
+    return kAfterWait.contains(event.name) ? std::optional(event.as<RequestWait>().wait) : std::nullopt;
   }
   void on_event(const Record& event) override {
     if (event.name != kEffectApplied.id()) return;
-    const bool is_double =
-        effects_.is_duplicate(event.node, {NodeId{static_cast<std::uint32_t>(event.c)}, event.a}, event.b);
+    const SideEffect effect = kEffectApplied.of(event);
+    const bool is_double = effects_.is_duplicate(event.node, {effect.client, effect.operation}, effect.idempotency_key);
     if (is_double) double_effects_.add(event.time);
   }
 
@@ -278,7 +278,8 @@ class QueuesMeasure final : public Measure {
   }
   // A handler of a service takes at most one request in: where its queue is longer afterwards, that one waits.
   void on_record(const Record& record) override {
-    if (record.a > record.b) waited_.add(record.time);
+    const auto length = record.as<records::State>();
+    if (length.value > length.previous) waited_.add(record.time);
   }
   std::optional<double> figure(std::string_view, std::string_view) const override { return waited_.total(); }
 

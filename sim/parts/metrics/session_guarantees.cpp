@@ -37,10 +37,11 @@ void SessionGuarantee::on_batch(const RecordBatch& batch) {
     const auto client = read ? clients_.position(record.node) : std::nullopt;
     if (!client || !(is_of_writes ? read->is_of_own : read->is_repeated)) continue;
     exercise();
+    const std::int64_t version = record.as<records::Completed>().version;
     if (const std::int64_t missed = is_of_writes ? read->own_version : read->read_version; missed > 0)
       violate(record, fmt::format("{} reads version {} of key {} after having {} version {}{}", clients_.name(*client),
-                                  record.b, read->key, is_of_writes ? "written" : "read", missed,
-                                  record.b < missed ? "" : ", which is a later write despite its number"));
+                                  version, read->key, is_of_writes ? "written" : "read", missed,
+                                  version < missed ? "" : ", which is a later write despite its number"));
   }
 }
 

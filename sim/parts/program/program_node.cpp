@@ -217,7 +217,7 @@ void ProgramNode::reply(Context& ctx, const Action& action) {
       action.refuse("only the status redirected can name a node, and it must be one of the node's own group");
     answer.result.redirect = {to, answer.result.version};
   }
-  if (answer.result.status == rejected) ctx.record(kRequestRejected, request.mapped().caller);
+  if (answer.result.status == rejected) ctx.record(kRequestRejected, {.caller = request.mapped().caller});
   server_.respond(ctx, request.mapped().caller, answer);
   if (answer.result.status == ok) reach_output(ctx, "reply");
 }

@@ -20,8 +20,12 @@ namespace orrery::program {
 // Any text is allowed; the words of a circuit breaker also colour the node.
 inline constexpr Field kState{"state", ValueType::name, calls::kBreakerStates};
 
-inline constexpr DomainEvent kRequestRejected{"request_rejected", Tone::failing, Weight::detail,
-                                              "rejects a request from {peer}"};
+struct RejectedByProgram {
+  NodeId caller = kNoNode;
+  ORRERY_FIELDS(caller, _, _, _);
+};
+inline constexpr EventOf<RejectedByProgram> kRequestRejected{"request_rejected", Tone::failing, Weight::detail,
+                                                             "rejects a request from {caller}"};
 
 inline constexpr std::string_view kReplyStatuses[] = {"ok",      "failed",     "unknown", "rejected",
                                                       "expired", "redirected", "conflict"};

@@ -5,6 +5,7 @@
 #include "base/core/message.h"
 #include "base/core/observed.h"
 #include "parts/protocol/operation.h"
+#include "parts/protocol/store_events.h"
 
 namespace orrery {
 
@@ -13,9 +14,8 @@ inline constexpr Name kBulkInsert{"bulk-insert"};
 // 0 for any other operation.
 inline Bytes inserted_bytes(const Operation& operation) { return operation.what == kBulkInsert ? operation.value : 0; }
 
-// peer: the first node of the new store, a: the bytes that it has, b: those that it needs, c: the route's number.
-inline constexpr DomainEvent kBatchBackfilled{"batch_backfilled", Tone::plain, Weight::detail,
-                                              "has backfilled {a} of {b} bytes"};
+inline constexpr EventOf<store::CopyProgress> kBatchBackfilled{"batch_backfilled", Tone::plain, Weight::detail,
+                                                               "has backfilled {copied} of {total} bytes"};
 
 // The body of a `get` whose response carries rows.
 struct BulkRead {

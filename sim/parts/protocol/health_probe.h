@@ -34,8 +34,14 @@ struct HealthReport {
   }
 };
 
-// Enough consecutive checks of the peer have failed, or have passed.
-inline constexpr DomainEvent kCheckFailed{"health_check_failed", Tone::down, Weight::story, "marks {peer} unhealthy"};
-inline constexpr DomainEvent kCheckPassed{"health_check_passed", Tone::serving, Weight::story, "marks {peer} healthy"};
+struct CheckedHost {
+  NodeId host = kNoNode;
+  ORRERY_FIELDS(host, _, _, _);
+};
+// Enough consecutive checks of the host have failed, or have passed.
+inline constexpr EventOf<CheckedHost> kCheckFailed{"health_check_failed", Tone::down, Weight::story,
+                                                   "marks {host} unhealthy"};
+inline constexpr EventOf<CheckedHost> kCheckPassed{"health_check_passed", Tone::serving, Weight::story,
+                                                   "marks {host} healthy"};
 
 }  // namespace orrery

@@ -12,7 +12,7 @@
 
 namespace orrery {
 
-// The client's operation that a call is made for, at whatever depth: the number is Record::a of its `invoked`.
+// The client's operation that a call is made for, at whatever depth: the number is that of its `invoked`.
 struct Origin {
   NodeId client = kNoNode;
   OperationNumber operation = 0;

@@ -1,8 +1,10 @@
-// What a service shows of itself. In every event peer is the caller, a the number of the client's operation and c that
-// client, if nothing else is said.
+// What a service shows of itself. In every event, `client` and `operation` are those that caused the request.
 #pragma once
 
+#include <cstdint>
+
 #include "base/core/context.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery::service {
 
@@ -13,29 +15,61 @@ inline constexpr Field kBusyWorkers{"busy_workers", ValueType::integer, {}, Show
 // Requests begun and not answered; shown where workers do not wait for answers, since elsewhere it is busy_workers.
 inline constexpr Field kInFlight{"in_flight"};
 
-// Sent away as it came: the queue was full. b: how many waited.
-inline constexpr DomainEvent kQueueFull{"queue_full", Tone::failing, Weight::detail,
-                                        "rejects {peer}'s request for operation {op}: the queue is full ({b} waiting)"};
-// Sent away from the head of the queue by CoDel. b: how long it had waited, in nanoseconds.
-inline constexpr DomainEvent kCodelDropped{
-    "codel_dropped", Tone::failing, Weight::detail,
-    "rejects {peer}'s request for operation {op}: queueing delay is above the CoDel target"};
-// Thrown away when a worker was free for it: nobody waits for the answer. b: how long it had waited, in nanoseconds.
-inline constexpr DomainEvent kRequestExpired{"request_expired", Tone::failing, Weight::detail,
-                                             "drops {peer}'s request for operation {op}: the deadline has passed"};
-// An error of the service itself is answered. b: 1 where an outage makes it, 0 otherwise.
-inline constexpr DomainEvent kErrorAnswered{"error_answered", Tone::failing, Weight::detail,
-                                            "returns an error to {peer} for operation {op}"};
-// What the request asks for is done. b: its IdempotencyKey.
-inline constexpr DomainEvent kEffectApplied{"effect_applied", Tone::plain, Weight::detail,
-                                            "applies the side effect of operation {op} for {peer}"};
-// It had been done before, and is not done again. b: its IdempotencyKey.
-inline constexpr DomainEvent kEffectKnown{"effect_known", Tone::plain, Weight::detail,
-                                          "deduplicates operation {op} from {peer}: already applied"};
+struct QueueFull {
+  NodeId caller = kNoNode;
+  OperationNumber operation = 0;
+  std::int64_t waiting = 0;  // requests in the queue
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(caller, operation, waiting, client);
+};
+// The request is rejected on arrival.
+inline constexpr EventOf<QueueFull> kQueueFull{
+    "queue_full", Tone::failing, Weight::detail,
+    "rejects {caller}'s request for operation {operation}: the queue is full ({waiting} waiting)"};
 
-// b: how long it has waited, in nanoseconds.
-inline constexpr DomainEvent kLockAwaited{"lock_awaited", Tone::undecided, Weight::detail,
-                                          "gets the lock for operation {op} after waiting"};
+// The end of a request's wait for a worker or a lock.
+struct RequestWait {
+  NodeId caller = kNoNode;  // none after a wait for a lock
+  OperationNumber operation = 0;
+  Duration wait = {};
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(caller, operation, wait, client);
+};
+// CoDel rejects the request at the head of the queue.
+inline constexpr EventOf<RequestWait> kCodelDropped{
+    "codel_dropped", Tone::failing, Weight::detail,
+    "rejects {caller}'s request for operation {operation}: queueing delay is above the CoDel target"};
+// A worker is free for the request, but nobody waits for the answer.
+inline constexpr EventOf<RequestWait> kRequestExpired{
+    "request_expired", Tone::failing, Weight::detail,
+    "drops {caller}'s request for operation {operation}: the deadline has passed"};
+inline constexpr EventOf<RequestWait> kLockAwaited{"lock_awaited", Tone::undecided, Weight::detail,
+                                                   "gets the lock for operation {operation} after waiting"};
+
+struct ErrorAnswered {
+  NodeId caller = kNoNode;
+  OperationNumber operation = 0;
+  bool is_outage = false;  // an outage causes the error
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(caller, operation, is_outage, client);
+};
+// The error is one of the service itself.
+inline constexpr EventOf<ErrorAnswered> kErrorAnswered{"error_answered", Tone::failing, Weight::detail,
+                                                       "returns an error to {caller} for operation {operation}"};
+
+struct SideEffect {
+  NodeId caller = kNoNode;
+  OperationNumber operation = 0;
+  std::int64_t idempotency_key = 0;
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(caller, operation, idempotency_key, client);
+};
+// What the request asks for is done.
+inline constexpr EventOf<SideEffect> kEffectApplied{"effect_applied", Tone::plain, Weight::detail,
+                                                    "applies the side effect of operation {operation} for {caller}"};
+// It had been done before, and is not done again.
+inline constexpr EventOf<SideEffect> kEffectKnown{"effect_known", Tone::plain, Weight::detail,
+                                                  "deduplicates operation {operation} from {caller}: already applied"};
 
 inline constexpr Name kServed{"served"};  // the service time of a request is over
 

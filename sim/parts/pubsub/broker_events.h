@@ -1,19 +1,14 @@
-// What brokers and consumers of topics show of themselves. A place is a partition and an offset in one number:
-// offset * 1000 + partition.
+// What brokers and consumers of topics show of themselves.
 #pragma once
 
 #include <cstdint>
 
 #include "base/core/observed.h"
+#include "parts/events/consumer_events.h"
 #include "parts/kit/store_operations.h"
 #include "parts/pubsub/kafka/assignment.h"
 
 namespace orrery::pubsub {
-
-inline constexpr std::int32_t kPartitionsMax = 999;
-constexpr std::int64_t place_of(std::int32_t partition, std::int64_t offset) { return offset * 1000 + partition; }
-constexpr std::int32_t partition_in(std::int64_t place) { return static_cast<std::int32_t>(place % 1000); }
-constexpr std::int64_t offset_in(std::int64_t place) { return place / 1000; }
 
 inline constexpr Name kElectPreferredLeaders{"elect-preferred-leaders"};  // an admin command
 inline constexpr Name kAddPartitions{"add-partitions"};  // an operator's order; its value: how many there shall be
@@ -27,79 +22,212 @@ inline constexpr Word kBrokerRoles[] = {kLeading, kCopying, kLagging};
 inline constexpr Field kBrokerRole{"broker_role", ValueType::name, kBrokerRoles};
 inline constexpr Field kPartitionsLed{"partitions_led"};
 
-// A broker leads a partition from now on. a: partition, b: epoch, c: the end of its log.
-inline constexpr DomainEvent kPartitionLed{"partition_led", Tone::in_charge, Weight::story,
-                                           "leads partition {a} in epoch {b}"};
+// Reads the partition of any event below that has a field of that name.
+struct OfPartition {
+  std::int32_t partition = 0;
+  ORRERY_FIELDS(_, partition, _, _);
+};
+
+struct PartitionLed {
+  std::int32_t partition = 0;
+  std::int64_t epoch = 0;
+  std::int64_t log_end = 0;
+  ORRERY_FIELDS(_, partition, epoch, log_end);
+};
+// A broker leads a partition from now on.
+inline constexpr EventOf<PartitionLed> kPartitionLed{"partition_led", Tone::in_charge, Weight::story,
+                                                     "leads partition {partition} in epoch {epoch}"};
+
 // The controller's response to elect-preferred-leaders, if nothing changes.
-inline constexpr DomainEvent kLeadersUnchanged{
+inline constexpr EventOf<> kLeadersUnchanged{
     "leaders_unchanged", Tone::undecided, Weight::story,
     "reports that no partition moves: each preferred replica already leads, or is not in sync"};
-// It leads the partition in which brokers keep what they coordinate. a: epoch.
-inline constexpr DomainEvent kCoordinates{"coordinates", Tone::in_charge, Weight::story,
-                                          "becomes the group coordinator in epoch {a}"};
-// A leader has a message in its log. peer: who published it there, a: the client's operation, b: its place, c: the
-// client.
-inline constexpr DomainEvent kMessageStored{"message_stored", Tone::plain, Weight::detail,
-                                            "appends {peer}'s message {op} to its log"};
-// Precedes message_stored for a message from a relay, service or consumer. peer: the producer, a: the client's
-// operation, b: its message_id, c: its key.
-inline constexpr DomainEvent kMessageReceived{"message_received", Tone::plain, Weight::detail,
-                                              "receives a message for key {c} from {peer}, caused by operation {op}"};
-// Such a message counts as published. Its producer records this, or the broker that responds to a request. peer: the
-// broker, a and b as in message_received.
-inline constexpr DomainEvent kMessageConfirmed{"message_confirmed", Tone::plain, Weight::detail,
-                                               "confirms that {peer} has the message caused by operation {op}"};
-// They are older than the topic keeps them, whoever has read them. a: partition, b: how many, c: the offset of the
-// first that is left.
-inline constexpr DomainEvent kMessagesDeleted{"messages_deleted", Tone::plain, Weight::detail,
-                                              "deletes {b} expired message{s} from partition {a}"};
-// A follower drops the end of its log: the leader of a later epoch does not have it. a: partition, b: records dropped,
-// c: the new end.
-inline constexpr DomainEvent kLogCut{"log_cut", Tone::failing, Weight::story,
-                                     "truncates {b} record{s} from partition {a} to match the new leader"};
-// Every copy that is in sync has the log up to here. a: partition, b: the high watermark.
-inline constexpr DomainEvent kCommittedTo{"committed_to", Tone::plain, Weight::detail,
-                                          "advances the high watermark of partition {a} to {b}"};
-// The controller has agreed on who is in sync. a: partition, b: how many are, the leader included.
-inline constexpr DomainEvent kInSyncChanged{"in_sync_changed", Tone::plain, Weight::detail,
-                                            "has {b} in-sync replica{s} for partition {a}"};
 
-// Of the coordinator of a consumer group. peer: a member, or the first node of the group.
-// a: the generation that ends.
-inline constexpr DomainEvent kRebalanceBegan{"rebalance_began", Tone::undecided, Weight::story,
-                                             "starts a rebalance after generation {a}"};
-// a: generation, b: members, c: how long the rebalance took, in nanoseconds.
-inline constexpr DomainEvent kRebalanceEnded{"rebalance_ended", Tone::serving, Weight::story,
-                                             "completes the rebalance: generation {a} has {b} member{s}"};
-// a: the generation that it was of.
-inline constexpr DomainEvent kMemberEvicted{"member_evicted", Tone::failing, Weight::story,
-                                            "evicts {peer} from its group: session timeout"};
-// peer: the member, a: the generation that it believes in, b: the one at hand.
-inline constexpr DomainEvent kCommitRefused{"commit_refused", Tone::failing, Weight::story,
-                                            "rejects {peer}'s offset commit: the group has rebalanced"};
-// peer: the member, a: generation, b: the place from which the group goes on, c: the first node of the group.
-inline constexpr DomainEvent kOffsetCommitted{"offset_committed", Tone::plain, Weight::detail,
-                                              "commits {peer}'s offset"};
-// The group has had no members for `offsets_retention`. peer: its first node, a: the number of offsets.
-inline constexpr DomainEvent kOffsetsExpired{"offsets_expired", Tone::failing, Weight::story,
-                                             "deletes {a} expired offset{s}: the group of {peer} stayed empty"};
+struct CoordinatorElected {
+  std::int64_t epoch = 0;
+  ORRERY_FIELDS(_, epoch, _, _);
+};
+// It leads the partition in which brokers keep what they coordinate.
+inline constexpr EventOf<CoordinatorElected> kCoordinates{"coordinates", Tone::in_charge, Weight::story,
+                                                          "becomes the group coordinator in epoch {epoch}"};
 
-// A leader has the first message of a producer's transaction. peer: the producer, a: partition, b: its place.
-inline constexpr DomainEvent kTransactionReached{"transaction_reached", Tone::undecided, Weight::detail,
-                                                 "appends the first message of {peer}'s transaction to partition {a}"};
-// The transaction is over there. peer: the producer, a: partition, b: the place of the marker, c: 1 where it holds.
-inline constexpr DomainEvent kTransactionMarked{"transaction_marked", Tone::plain, Weight::detail,
-                                                "marks {peer}'s transaction in partition {a} as {c|aborted|committed}"};
-// Of the coordinator: a producer of transactions begins, and nothing of an earlier life of it is open any more. peer:
-// the producer, a: its epoch.
-inline constexpr DomainEvent kProducerBegan{"producer_began", Tone::plain, Weight::detail,
-                                            "registers {peer} as a transactional producer, epoch {a}"};
-// Of the coordinator: from now on it holds, everywhere or nowhere. peer: the producer, a: partitions that it has
-// written to, b: how long it was open, in nanoseconds, c: its number; a later coordinator may say it again.
-inline constexpr DomainEvent kTransactionCommitted{"transaction_committed", Tone::serving, Weight::detail,
-                                                   "commits {peer}'s transaction"};
-inline constexpr DomainEvent kTransactionAborted{"transaction_aborted", Tone::failing, Weight::story,
-                                                 "aborts {peer}'s transaction, which was abandoned or timed out"};
+struct MessageStored {
+  NodeId producer = kNoNode;  // who published it there
+  OperationNumber operation = 0;
+  LogPlace place = {};
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(producer, operation, place, client);
+};
+// A leader has a message in its log.
+inline constexpr EventOf<MessageStored> kMessageStored{"message_stored", Tone::plain, Weight::detail,
+                                                       "appends {producer}'s message {operation} to its log"};
+
+struct MessageReceived {
+  NodeId producer = kNoNode;
+  OperationNumber operation = 0;
+  std::int64_t message_id = 0;
+  std::int64_t key = 0;
+  ORRERY_FIELDS(producer, operation, message_id, key);
+};
+// Precedes message_stored for a message from a relay, service or consumer.
+inline constexpr EventOf<MessageReceived> kMessageReceived{
+    "message_received", Tone::plain, Weight::detail,
+    "receives a message for key {key} from {producer}, caused by operation {operation}"};
+
+struct MessageConfirmed {
+  NodeId broker = kNoNode;
+  OperationNumber operation = 0;
+  std::int64_t message_id = 0;
+  ORRERY_FIELDS(broker, operation, message_id, _);
+};
+// Such a message counts as published. Its producer records this, or the broker that responds to a request.
+inline constexpr EventOf<MessageConfirmed> kMessageConfirmed{
+    "message_confirmed", Tone::plain, Weight::detail,
+    "confirms that {broker} has the message caused by operation {operation}"};
+
+struct MessagesDeleted {
+  std::int32_t partition = 0;
+  std::int64_t messages = 0;
+  std::int64_t log_start = 0;  // the offset of the first that is left
+  ORRERY_FIELDS(_, partition, messages, log_start);
+};
+// They are older than the topic keeps them, whoever has read them.
+inline constexpr EventOf<MessagesDeleted> kMessagesDeleted{
+    "messages_deleted", Tone::plain, Weight::detail,
+    "deletes {messages} expired message{s} from partition {partition}"};
+
+struct PartitionTruncated {
+  std::int32_t partition = 0;
+  std::int64_t records = 0;  // that are dropped
+  std::int64_t log_end = 0;  // the new one
+  ORRERY_FIELDS(_, partition, records, log_end);
+};
+// A follower drops the end of its log: the leader of a later epoch does not have it.
+inline constexpr EventOf<PartitionTruncated> kLogCut{
+    "log_cut", Tone::failing, Weight::story,
+    "truncates {records} record{s} from partition {partition} to match the new leader"};
+
+struct WatermarkAdvanced {
+  std::int32_t partition = 0;
+  std::int64_t high_watermark = 0;
+  ORRERY_FIELDS(_, partition, high_watermark, _);
+};
+// Every copy that is in sync has the log up to here.
+inline constexpr EventOf<WatermarkAdvanced> kCommittedTo{
+    "committed_to", Tone::plain, Weight::detail,
+    "advances the high watermark of partition {partition} to {high_watermark}"};
+
+struct InSyncChanged {
+  std::int32_t partition = 0;
+  std::int64_t replicas = 0;  // in sync, the leader included
+  ORRERY_FIELDS(_, partition, replicas, _);
+};
+// The controller has agreed on who is in sync.
+inline constexpr EventOf<InSyncChanged> kInSyncChanged{"in_sync_changed", Tone::plain, Weight::detail,
+                                                       "has {replicas} in-sync replica{s} for partition {partition}"};
+
+// From here to offsets_expired: of the coordinator of a consumer group.
+struct RebalanceBegan {
+  NodeId group = kNoNode;       // its first node
+  std::int64_t generation = 0;  // that ends
+  ORRERY_FIELDS(group, generation, _, _);
+};
+inline constexpr EventOf<RebalanceBegan> kRebalanceBegan{"rebalance_began", Tone::undecided, Weight::story,
+                                                         "starts a rebalance after generation {generation}"};
+
+struct RebalanceEnded {
+  NodeId group = kNoNode;  // its first node
+  std::int64_t generation = 0;
+  std::int64_t members = 0;
+  Duration duration = {};
+  ORRERY_FIELDS(group, generation, members, duration);
+};
+inline constexpr EventOf<RebalanceEnded> kRebalanceEnded{
+    "rebalance_ended", Tone::serving, Weight::story,
+    "completes the rebalance: generation {generation} has {members} member{s}"};
+
+struct MemberEvicted {
+  NodeId member = kNoNode;      // if the coordinator knows its node
+  std::int64_t generation = 0;  // that it was of
+  ORRERY_FIELDS(member, generation, _, _);
+};
+inline constexpr EventOf<MemberEvicted> kMemberEvicted{"member_evicted", Tone::failing, Weight::story,
+                                                       "evicts {member} from its group: session timeout"};
+
+struct CommitRefused {
+  NodeId member = kNoNode;
+  std::int64_t generation = 0;  // that the member believes in
+  std::int64_t current_generation = 0;
+  ORRERY_FIELDS(member, generation, current_generation, _);
+};
+inline constexpr EventOf<CommitRefused> kCommitRefused{"commit_refused", Tone::failing, Weight::story,
+                                                       "rejects {member}'s offset commit: the group has rebalanced"};
+
+struct OffsetCommitted {
+  NodeId member = kNoNode;
+  std::int64_t generation = 0;
+  LogPlace place = {};     // from which the group goes on
+  NodeId group = kNoNode;  // its first node
+  ORRERY_FIELDS(member, generation, place, group);
+};
+inline constexpr EventOf<OffsetCommitted> kOffsetCommitted{"offset_committed", Tone::plain, Weight::detail,
+                                                           "commits {member}'s offset"};
+
+struct OffsetsExpired {
+  NodeId group = kNoNode;  // its first node
+  std::int64_t offsets = 0;
+  ORRERY_FIELDS(group, offsets, _, _);
+};
+// The group has had no members for `offsets_retention`.
+inline constexpr EventOf<OffsetsExpired> kOffsetsExpired{
+    "offsets_expired", Tone::failing, Weight::story,
+    "deletes {offsets} expired offset{s}: the group of {group} stayed empty"};
+
+struct TransactionReached {
+  NodeId producer = kNoNode;
+  std::int32_t partition = 0;
+  LogPlace place = {};
+  ORRERY_FIELDS(producer, partition, place, _);
+};
+// A leader has the first message of a producer's transaction.
+inline constexpr EventOf<TransactionReached> kTransactionReached{
+    "transaction_reached", Tone::undecided, Weight::detail,
+    "appends the first message of {producer}'s transaction to partition {partition}"};
+
+struct TransactionMarked {
+  NodeId producer = kNoNode;
+  std::int32_t partition = 0;
+  LogPlace place = {};  // of the marker
+  bool is_committed = false;
+  ORRERY_FIELDS(producer, partition, place, is_committed);
+};
+// The transaction is over there.
+inline constexpr EventOf<TransactionMarked> kTransactionMarked{
+    "transaction_marked", Tone::plain, Weight::detail,
+    "marks {producer}'s transaction in partition {partition} as {is_committed|aborted|committed}"};
+
+struct ProducerBegan {
+  NodeId producer = kNoNode;
+  std::int64_t epoch = 0;
+  ORRERY_FIELDS(producer, epoch, _, _);
+};
+// Of the coordinator: a producer of transactions begins, and nothing of an earlier life of it is open any more.
+inline constexpr EventOf<ProducerBegan> kProducerBegan{
+    "producer_began", Tone::plain, Weight::detail, "registers {producer} as a transactional producer, epoch {epoch}"};
+
+struct TransactionDecided {
+  NodeId producer = kNoNode;
+  std::int64_t partitions = 0;  // that it has written to
+  Duration duration = {};       // how long it was open
+  std::int64_t number = 0;      // of the transaction
+  ORRERY_FIELDS(producer, partitions, duration, number);
+};
+// Of the coordinator: from now on it holds, everywhere or nowhere. A later coordinator may say it again.
+inline constexpr EventOf<TransactionDecided> kTransactionCommitted{
+    "transaction_committed", Tone::serving, Weight::detail, "commits {producer}'s transaction"};
+inline constexpr EventOf<TransactionDecided> kTransactionAborted{
+    "transaction_aborted", Tone::failing, Weight::story,
+    "aborts {producer}'s transaction, which was abandoned or timed out"};
 
 inline constexpr Word kConsuming{"consuming"};
 inline constexpr Word kJoining{"joining", Standing::undecided};
@@ -111,28 +239,65 @@ inline constexpr Field kGeneration{"generation", ValueType::integer, {}, Shown::
 // Committed messages of its partitions that it has not begun, as far as it knows.
 inline constexpr Field kLag{"lag", ValueType::integer, {}, Shown::as_load, "lag {}"};
 
-// peer: the coordinator, a: partition, b: generation, c: the offset from which it goes on; -1: whatever comes next.
-inline constexpr DomainEvent kPartitionTaken{"partition_taken", Tone::serving, Weight::detail,
-                                             "is assigned partition {a} in generation {b}"};
-// a: partition, b: the generation in which it had it.
-inline constexpr DomainEvent kPartitionGivenUp{"partition_given_up", Tone::undecided, Weight::detail,
-                                               "releases partition {a}"};
-// Where it was to go on the topic has deleted the messages. a: partition, b: how many it passes by, c: from where it
-// goes on.
-inline constexpr DomainEvent kOffsetOutOfRange{"offset_out_of_range", Tone::failing, Weight::story,
-                                               "skips {b} message{s} of partition {a}: its offset is past retention"};
-// Precedes partition_taken. peer: the coordinator, a: partition, b: 1 for `start_from: latest`, c: the expired offset.
-inline constexpr DomainEvent kOffsetReset{
+struct PartitionTaken {
+  NodeId coordinator = kNoNode;
+  std::int32_t partition = 0;
+  std::int64_t generation = 0;
+  std::int64_t offset = 0;  // from which it goes on; -1: whatever comes next
+  ORRERY_FIELDS(coordinator, partition, generation, offset);
+};
+inline constexpr EventOf<PartitionTaken> kPartitionTaken{
+    "partition_taken", Tone::serving, Weight::detail, "is assigned partition {partition} in generation {generation}"};
+
+struct PartitionGivenUp {
+  std::int32_t partition = 0;
+  std::int64_t generation = 0;  // in which it had the partition
+  ORRERY_FIELDS(_, partition, generation, _);
+};
+inline constexpr EventOf<PartitionGivenUp> kPartitionGivenUp{"partition_given_up", Tone::undecided, Weight::detail,
+                                                             "releases partition {partition}"};
+
+struct OffsetOutOfRange {
+  std::int32_t partition = 0;
+  std::int64_t skipped = 0;  // messages
+  std::int64_t offset = 0;   // from which it goes on
+  ORRERY_FIELDS(_, partition, skipped, offset);
+};
+// Where it was to go on the topic has deleted the messages.
+inline constexpr EventOf<OffsetOutOfRange> kOffsetOutOfRange{
+    "offset_out_of_range", Tone::failing, Weight::story,
+    "skips {skipped} message{s} of partition {partition}: its offset is past retention"};
+
+struct OffsetReset {
+  NodeId coordinator = kNoNode;
+  std::int32_t partition = 0;
+  bool is_latest = false;   // `start_from: latest`
+  std::int64_t offset = 0;  // that has expired
+  ORRERY_FIELDS(coordinator, partition, is_latest, offset);
+};
+// Precedes partition_taken.
+inline constexpr EventOf<OffsetReset> kOffsetReset{
     "offset_reset", Tone::failing, Weight::story,
-    "{b|returns to the start|skips to the end} of partition {a}: its offset {c} has expired"};
-// It has published what came of a message, in a transaction: done when that is committed. As message_done.
-inline constexpr DomainEvent kResultPublished{"result_published", Tone::plain, Weight::detail,
-                                              "publishes the result of {peer}'s message {op}"};
-// It has lost its leadership. The transaction still counts if its commit was already requested. a: its results.
-inline constexpr DomainEvent kTransactionAbandoned{"transaction_abandoned", Tone::undecided, Weight::detail,
-                                                   "abandons its open transaction with {a} result{s}"};
-// The work that it has begun takes longer than a member may stay away. a: messages that are left of it.
-inline constexpr DomainEvent kPollIntervalExceeded{"poll_interval_exceeded", Tone::failing, Weight::story,
-                                                   "leaves its group: processing exceeded max_poll_interval"};
+    "{is_latest|returns to the start|skips to the end} of partition {partition}: its offset {offset} has expired"};
+
+// It has published what came of a message, in a transaction: done when that is committed.
+inline constexpr EventOf<consuming::MessageDone> kResultPublished{
+    "result_published", Tone::plain, Weight::detail, "publishes the result of {client}'s message {operation}"};
+
+struct TransactionAbandoned {
+  std::int64_t results = 0;
+  ORRERY_FIELDS(_, results, _, _);
+};
+// It has lost its leadership. The transaction still counts if its commit was already requested.
+inline constexpr EventOf<TransactionAbandoned> kTransactionAbandoned{
+    "transaction_abandoned", Tone::undecided, Weight::detail, "abandons its open transaction with {results} result{s}"};
+
+struct PollIntervalExceeded {
+  std::int64_t messages = 0;  // that are left of the work
+  ORRERY_FIELDS(_, messages, _, _);
+};
+// The work that it has begun takes longer than a member may stay away.
+inline constexpr EventOf<PollIntervalExceeded> kPollIntervalExceeded{
+    "poll_interval_exceeded", Tone::failing, Weight::story, "leaves its group: processing exceeded max_poll_interval"};
 
 }  // namespace orrery::pubsub

@@ -109,7 +109,8 @@ void ChangesArrive::follow_work(const Record& record, std::size_t instance) {
   const bool is_backlog = record.name == kBehind.name.id() || record.name == pubsub::kLag.name.id();
   knows_backlog_ = knows_backlog_ || is_backlog;
   if (is_backlog || record.name == pubsub::kHeld.name.id())
-    behind_since = record.a > 0 ? std::optional(behind_since.value_or(record.time)) : std::nullopt;
+    behind_since =
+        record.as<records::State>().value > 0 ? std::optional(behind_since.value_or(record.time)) : std::nullopt;
 }
 
 // What a store has lost or never had is no committed change.

@@ -104,35 +104,36 @@ void DeliveryAccount::on_event_by(Member& member, const Record& event) {
   Group& group = *member.group;
   const std::int64_t subscription = index(member.has_subscription ? event.node : logs_.group_of(event.node));
   const std::size_t at_work = member.at_work.size();
-  if (event.name == consuming::kMessageBegun.id()) {
+  if (consuming::kMessageBegun.is(event)) {
     on_begun(member, event);
-  } else if (event.name == service::kEffectApplied.id()) {
+  } else if (const auto effect = service::kEffectApplied.in(event)) {
     // Without a known broker, only the key of the effect tells the subscriptions of a group apart.
-    if (!member.is_done_before_effect && member.at_work.contains(event.a))
-      complete(event.node, end_work(member, event.a, {}), group.broker == kNoNode ? event.b : subscription);
-  } else if (event.name == consuming::kMessageDone.id() && member.at_work.contains(event.a)) {
+    if (!member.is_done_before_effect && member.at_work.contains(effect->operation))
+      complete(event.node, end_work(member, effect->operation, {}),
+               group.broker == kNoNode ? effect->idempotency_key : subscription);
+  } else if (const auto done = consuming::kMessageDone.in(event); done && member.at_work.contains(done->operation)) {
     member.is_done_before_effect = true;
-    complete(event.node, end_work(member, event.a, event.b), subscription);
-  } else if (event.name == kResultPublished.id()) {
-    member.published.insert(&end_work(member, event.a, event.b));
-  } else if (event.name == kTransactionAbandoned.id()) {
+    complete(event.node, end_work(member, done->operation, done->number), subscription);
+  } else if (const auto result = kResultPublished.in(event)) {
+    member.published.insert(&end_work(member, result->operation, result->number));
+  } else if (kTransactionAbandoned.is(event)) {
     member.left = std::exchange(member.published, {});
-  } else if (event.name == consuming::kWorkFailed.id()) {
+  } else if (const auto failure = consuming::kWorkFailed.in(event)) {
     member.is_failing = true;
-    if (!group.has_offsets) end_work(member, event.a, {});
-  } else if (event.name == consuming::kDeadLettered.id() && group.has_offsets) {
-    Fate& fate = group.fate(end_work(member, event.a, {}));
+    if (!group.has_offsets) end_work(member, failure->operation, {});
+  } else if (const auto letter = consuming::kDeadLettered.in(event); letter && group.has_offsets) {
+    Fate& fate = group.fate(end_work(member, letter->operation, {}));
     fate.is_given_up = true;
-    fate.is_dropped = fate.is_dropped || member.forwarded != event.a;
-  } else if (event.name == consuming::kSubscribed.id()) {
-    progress(group, event.peer, 0);
-  } else if (event.name == kPartitionTaken.id()) {
+    fate.is_dropped = fate.is_dropped || member.forwarded != letter->operation;
+  } else if (const auto subscribed = consuming::kSubscribed.in(event)) {
+    progress(group, subscribed->source, 0);
+  } else if (kPartitionTaken.is(event)) {
     on_taken(group, event);
-  } else if (event.name == kPartitionGivenUp.id() || event.name == kOffsetOutOfRange.id()) {
-    const auto at = group.partitions.find(static_cast<std::int32_t>(event.a));
+  } else if (kPartitionGivenUp.is(event) || kOffsetOutOfRange.is(event)) {
+    const auto at = group.partitions.find(event.as<OfPartition>().partition);
     if (at == group.partitions.end()) return;
-    if (event.name == kOffsetOutOfRange.id())
-      drop(group, at->second, event.c - event.b, event.c);
+    if (const auto jump = kOffsetOutOfRange.in(event))
+      drop(group, at->second, jump->offset - jump->skipped, jump->offset);
     else if (at->second.owner == event.node)
       assign(at->first, at->second, kNoNode);
   }
@@ -145,70 +146,77 @@ void DeliveryAccount::on_event_by(Member& member, const Record& event) {
 // Of a broker, about a member.
 void DeliveryAccount::on_event_about(Member& member, const Record& event) {
   Group& group = *member.group;
-  if (event.name == kMessageStored.id() || event.name == kMessageReceived.id()) {
-    member.forwarded = event.a;
-  } else if (event.name == kSubscriptionCreated.id()) {
+  if (const auto stored = kMessageStored.in(event)) {
+    member.forwarded = stored->operation;
+  } else if (const auto received = kMessageReceived.in(event)) {
+    member.forwarded = received->operation;
+  } else if (const auto created = kSubscriptionCreated.in(event)) {
     member.has_subscription = true;
-    member.finished_to[0] = event.a;
+    member.finished_to[0] = created->offset;
     // The group starts with its first subscription.
     Progress& at = progress(group, event.node, 0);
-    if (at.first == kUnknown) at.first = at.start = event.a;
-    if (group.subscribe(event.time)) at.owed_from = event.a;
-  } else if (event.name == kMessageFiltered.id()) {
+    if (at.first == kUnknown) at.first = at.start = created->offset;
+    if (group.subscribe(event.time)) at.owed_from = created->offset;
+  } else if (kMessageFiltered.is(event)) {
     on_filtered(group, event);
-  } else if (event.name == kSought.id()) {
+  } else if (const auto sought = kSought.in(event)) {
     Progress& at = progress(group, event.node, 0);
-    at.start = at.log->end() - event.a - event.c;
-  } else if (event.name == kExpired.id() || event.name == kMessageDiscarded.id()) {
-    drop(group, progress(group, event.node, 0), event.c, event.c + 1);
-  } else if (event.name == consuming::kDeadLettered.id() && !group.has_offsets && group.broker == event.node) {
-    if (const auto* entry = progress(group, event.node, 0).log->find(event.c, event.a))
+    at.start = at.log->end() - sought->messages - sought->deleted;
+  } else if (kExpired.is(event) || kMessageDiscarded.is(event)) {
+    const std::int64_t offset = event.as<TopicMessage>().offset;
+    drop(group, progress(group, event.node, 0), offset, offset + 1);
+  } else if (consuming::kDeadLettered.is(event) && !group.has_offsets && group.broker == event.node) {
+    const auto letter = consuming::kDeadLettered.of(event);
+    if (const auto* entry = progress(group, event.node, 0).log->find(letter.subject, letter.operation))
       group.fate(*entry->message).is_given_up = true;
-  } else if (event.name == kClientConnected.id()) {
+  } else if (kClientConnected.is(event)) {
     // MQTT has no Record of a subscription. The first message for the group, or the end of a connection, proves it.
     group.mqtt_broker = event.node;
     if (std::exchange(member.has_connected, true)) group.subscribe(event.time);
-  } else if (event.name == kQueued.id() || event.name == kMessageForwarded.id() || event.name == kConnectionLost.id()) {
+  } else if (kQueued.is(event) || kMessageForwarded.is(event) || kConnectionLost.is(event)) {
     group.subscribe(event.time);
-  } else if (event.name == kNotQueued.id()) {
+  } else if (const auto dropped = kNotQueued.in(event)) {
     group.subscribe(event.time);
-    group.fate(logs_.message_of(event.node, event.a)).is_dropped = true;
-  } else if (event.name == kOffsetCommitted.id()) {
-    Progress& at = progress(group, event.node, partition_in(event.b));
-    if (offset_in(event.b) > at.begun_to) at.committed_to = offset_in(event.b);
-  } else if (event.name == kTransactionCommitted.id()) {
-    if (event.c <= std::exchange(member.transaction, event.c)) return;
+    group.fate(logs_.message_of(event.node, dropped->operation)).is_dropped = true;
+  } else if (const auto commit = kOffsetCommitted.in(event)) {
+    Progress& at = progress(group, event.node, commit->place.partition);
+    if (commit->place.offset > at.begun_to) at.committed_to = commit->place.offset;
+  } else if (const auto transaction = kTransactionCommitted.in(event)) {
+    if (transaction->number <= std::exchange(member.transaction, transaction->number)) return;
     std::vector<const Message*> messages;
     for (const Message* message : std::exchange(member.left.empty() ? member.published : member.left, {}))
       messages.push_back(message);
     std::ranges::sort(messages, {}, &Message::number);
-    for (const Message* message : messages) complete(event.peer, *message, index(logs_.group_of(event.peer)));
-  } else if (event.name == kTransactionAborted.id() || event.name == kProducerBegan.id()) {
+    for (const Message* message : messages)
+      complete(transaction->producer, *message, index(logs_.group_of(transaction->producer)));
+  } else if (kTransactionAborted.is(event) || kProducerBegan.is(event)) {
     member.left.clear();  // a running member processes the batch again
-  } else if (event.name == kCommitRefused.id()) {
+  } else if (kCommitRefused.is(event)) {
     member.published.clear();
   }
 }
 
 // A restart, a seek or another subscription of the group can filter the same message again.
 void DeliveryAccount::on_filtered(Group& group, const Record& filtered) {
+  const TopicMessage message = kMessageFiltered.of(filtered);
   Progress& at = progress(group, filtered.node, 0);
-  if (at.filtered.empty() || at.filtered.back() < filtered.c) at.filtered.push_back(filtered.c);
-  const auto* entry = at.log->find(filtered.c, filtered.a);
+  if (at.filtered.empty() || at.filtered.back() < message.offset) at.filtered.push_back(message.offset);
+  const auto* entry = at.log->find(message.offset, message.operation);
   if (entry != nullptr && !std::exchange(group.fate(*entry->message).is_filtered, true)) ++filtered_;
 }
 
 void DeliveryAccount::on_taken(Group& group, const Record& taken) {
   group.has_offsets = true;
-  Progress& at = progress(group, taken.peer, static_cast<std::int32_t>(taken.a));
-  assign(static_cast<std::int32_t>(taken.a), at, taken.node);
-  at.is_start_open = taken.c < 0;
+  const PartitionTaken assigned = kPartitionTaken.of(taken);
+  Progress& at = progress(group, assigned.coordinator, assigned.partition);
+  assign(assigned.partition, at, taken.node);
+  at.is_start_open = assigned.offset < 0;
   at.is_first_open = at.is_start_open && (at.first == kUnknown || at.is_first_open);
-  at.start = at.is_start_open ? at.log->committed_to : taken.c;
+  at.start = at.is_start_open ? at.log->committed_to : assigned.offset;
   at.committed_to = 0;
-  if (group.subscribe(taken.time)) group.first_generation = taken.b;
+  if (group.subscribe(taken.time)) group.first_generation = assigned.generation;
   // A partition that the group gets only later, such as an added one, owes it all that has arrived since it subscribed.
-  const bool is_initial = at.first == kUnknown && taken.b == group.first_generation;
+  const bool is_initial = at.first == kUnknown && assigned.generation == group.first_generation;
   at.is_owed_open = is_initial && at.is_start_open;
   if (at.first == kUnknown) {
     const auto& entries = at.log->entries;
@@ -221,11 +229,12 @@ void DeliveryAccount::on_taken(Group& group, const Record& taken) {
 
 void DeliveryAccount::on_begun(Member& member, const Record& begun) {
   Group& group = *member.group;
-  const std::int64_t offset = offset_in(begun.b);
-  const auto found = group.partitions.find(partition_in(begun.b));
+  const auto work = consuming::kMessageBegun.of(begun);
+  const auto [partition, offset] = LogPlace::of(work.number);
+  const auto found = group.partitions.find(partition);
   const Message* stored =
-      found == group.partitions.end() ? nullptr : logs_.message_at(*found->second.log, offset, begun.a);
-  const Message& message = stored != nullptr ? *stored : logs_.message_of(group.source(), begun.a);
+      found == group.partitions.end() ? nullptr : logs_.message_at(*found->second.log, offset, work.operation);
+  const Message& message = stored != nullptr ? *stored : logs_.message_of(group.source(), work.operation);
   group.fate(message).is_begun = true;
   auto& [received, awaited] = group.producers[message.producer];
   received = std::max(received, message.sequence);
@@ -233,9 +242,9 @@ void DeliveryAccount::on_begun(Member& member, const Record& begun) {
     group.mark_stale(awaited.begin()->second);
   member.forwarded = kUnknown;
   // A Kafka consumer that retries begins the same message again.
-  const auto [first, last] = member.at_work.equal_range(begun.a);
-  if (!group.has_offsets || std::none_of(first, last, [&](const auto& work) { return work.second.place == begun.b; }))
-    member.at_work.emplace(begun.a, Work{&message, begun.b});
+  const auto [first, last] = member.at_work.equal_range(work.operation);
+  if (!group.has_offsets || std::none_of(first, last, [&](const auto& one) { return one.second.place == work.number; }))
+    member.at_work.emplace(work.operation, Work{&message, work.number});
   if (stored == nullptr) return;
   Progress& at = found->second;
   at.begun_to = std::max(at.begun_to, offset + 1);
@@ -273,19 +282,21 @@ void DeliveryAccount::drop(Group& group, const Progress& progress, std::int64_t 
 
 DeliveryAccount::Lag DeliveryAccount::lag_at(const Record& begun) const {
   const auto& partitions = members_[index(begun.node)].group->partitions;
-  const auto at = partitions.find(partition_in(begun.b));
+  const auto work = consuming::kMessageBegun.of(begun);
+  const auto [partition, offset] = LogPlace::of(work.number);
+  const auto at = partitions.find(partition);
   if (at == partitions.end()) return {};
   const TopicLogs::Log& log = *at->second.log;
-  const auto* entry = log.find(offset_in(begun.b), begun.a);
+  const auto* entry = log.find(offset, work.operation);
   const std::vector<std::int64_t>& filtered = at->second.filtered;
-  const std::int64_t filtered_behind = filtered.end() - std::ranges::upper_bound(filtered, offset_in(begun.b));
-  return {std::max<std::int64_t>(0, log.end() - offset_in(begun.b) - 1 - filtered_behind),
+  const std::int64_t filtered_behind = filtered.end() - std::ranges::upper_bound(filtered, offset);
+  return {std::max<std::int64_t>(0, log.end() - offset - 1 - filtered_behind),
           entry == nullptr ? std::nullopt : std::optional(entry->stored)};
 }
 
 DeliveryAccount::Passed DeliveryAccount::passed(const Record& taken, std::int64_t since) const {
   const Group& group = *members_[index(taken.node)].group;
-  const Progress& at = group.partitions.at(static_cast<std::int32_t>(taken.a));
+  const Progress& at = group.partitions.at(kPartitionTaken.of(taken).partition);
   Passed passed{std::max(since, std::min(at.start, at.log->end())), {}};
   for (std::int64_t offset = std::max({since, at.first, at.log->deleted_to, at.log->first}); offset < passed.up_to;
        ++offset)

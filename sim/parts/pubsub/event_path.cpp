@@ -72,8 +72,8 @@ void EventPath::add_source(const ParameterValues& consumer) {
 
 void EventPath::record_origins(Context& ctx) const {
   if (topics.empty()) return;
-  for (const GroupSpec* group : stores) ctx.record(cqrs::kFedBy, group->nodes.front());
-  if (has_publishers) ctx.record(cqrs::kFedBy, topics.back().broker->nodes.front(), 1);
+  for (const GroupSpec* group : stores) ctx.record(cqrs::kFedBy, {.origin = group->nodes.front()});
+  if (has_publishers) ctx.record(cqrs::kFedBy, {.origin = topics.back().broker->nodes.front(), .is_broker = true});
 }
 
 std::vector<NodeId> EventPath::store_nodes() const {

@@ -7,8 +7,7 @@
 namespace orrery::pubsub {
 
 void MessageOrder::on_record(const Record& record, const TopicLogs& logs) {
-  if (record.kind == RecordKind::event && record.name == cqrs::kRelayBegan.id())
-    followed_[record.node] = logs.group_of(record.peer);
+  if (const auto began = cqrs::kRelayBegan.in(record)) followed_[record.node] = logs.group_of(began->store);
   const CommitHistory::Update update = commits_.follow(record);
   if (update.kind == CommitHistory::Update::appended || update.kind == CommitHistory::Update::attributed)
     for (std::uint32_t number = update.commit; number < commits_.commits().size(); ++number) add_commit(number);

@@ -67,8 +67,7 @@ PathHealth::PathHealth(const EventPath& path, const ParameterValues& consumer, c
 
 void PathHealth::add_delays(const ParameterValues& values) {
   for (const std::string_view path : {"poll", "linger", "feed.delay", "initial_delay", "service_time", "disk.sync",
-                                      "election_timeout", "projection.service_time", "failover.after",
-                                      "poison_time"})
+                                      "election_timeout", "projection.service_time", "failover.after", "poison_time"})
     delay_ += length_of(values, path);
   if (values.has("election")) delay_ += values.duration("election.lease_duration");
 }
@@ -106,20 +105,21 @@ void PathHealth::follow(const Record& record) {
 }
 
 void PathHealth::follow_event(const Record& event) {
-  if (event.name == deployment::kVacant.id()) {
+  if (deployment::kVacant.is(event)) {
     if (down_.erase(event.node) > 0 && event.time > Instant::start()) disturb_until(event.time);
-  } else if (event.name == deployment::kPending.id()) {
+  } else if (deployment::kPending.is(event)) {
     if (nodes_.contains(event.node)) down_.insert(event.node);
-  } else if (event.name == pubsub::kAlarmBegan.id()) {
+  } else if (pubsub::kAlarmBegan.is(event)) {
     if (nodes_.contains(event.node)) blocking_.insert(event.node);
-  } else if (event.name == pubsub::kAlarmEnded.id()) {
+  } else if (pubsub::kAlarmEnded.is(event)) {
     if (blocking_.erase(event.node) > 0) disturb_until(event.time);
-  } else if (event.name == pubsub::kPushPaused.id()) {
-    if (nodes_.contains(event.peer)) disturb_until(event.time + Duration::milliseconds(event.a));
-  } else if (event.name == pubsub::kTransactionReached.id()) {
-    if (nodes_.contains(event.node)) open_.try_emplace({event.peer, event.a}, event.time);
-  } else if (event.name == pubsub::kTransactionMarked.id()) {
-    if (const auto began = open_.extract({event.peer, event.a})) ended_.emplace_back(began.mapped(), event.time);
+  } else if (const auto paused = pubsub::kPushPaused.in(event)) {
+    if (nodes_.contains(paused->subscriber)) disturb_until(event.time + Duration::milliseconds(paused->pause_ms));
+  } else if (const auto reached = pubsub::kTransactionReached.in(event)) {
+    if (nodes_.contains(event.node)) open_.try_emplace({reached->producer, reached->partition}, event.time);
+  } else if (const auto marked = pubsub::kTransactionMarked.in(event)) {
+    if (const auto began = open_.extract({marked->producer, marked->partition}))
+      ended_.emplace_back(began.mapped(), event.time);
     while (!ended_.empty() && event.time - ended_.front().second > patience()) ended_.pop_front();
   }
 }
@@ -133,11 +133,13 @@ Instant PathHealth::held_back_since(Instant now) const {
 }
 
 void PathHealth::follow_fault(const Record& record) {
-  const FaultVerb* verb = find_general_verb(NameId{static_cast<std::uint32_t>(record.a)});
+  const auto hit = record.as<records::Fault>();
+  const FaultVerb* verb = find_general_verb(hit.verb);
   const bool is_lasting = verb != nullptr && verb->lasting;
-  const bool hits_one_node = record.b == 1 && verb != nullptr && verb->target == FaultTarget::nodes && !verb->disturbs;
+  const bool hits_one_node =
+      hit.nodes_hit == 1 && verb != nullptr && verb->target == FaultTarget::nodes && !verb->disturbs;
   if (verb != nullptr && verb->needs_load) return;
-  if (hits_one_node && !nodes_.contains(record.peer)) return;
+  if (hits_one_node && !nodes_.contains(hit.first_hit)) return;
   disturb_until(record.time);
   if (record.kind == RecordKind::fault_began) {
     if (is_lasting) faults_.emplace(record.name, record.time);

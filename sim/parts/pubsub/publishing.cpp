@@ -27,7 +27,8 @@ std::optional<MessageBatch> batch_of(const ServiceCall& call, bool deduplicates)
 }
 
 ServiceAnswer confirm(Context& ctx, const MessageBatch& batch, const StoredEvent& stored, ReturnAddress to) {
-  ctx.record(kMessageConfirmed, ctx.self(), stored.origin.operation, message_id(stored));
+  ctx.record(kMessageConfirmed,
+             {.broker = ctx.self(), .operation = stored.origin.operation, .message_id = message_id(stored)});
   ServiceAnswer answer{to};
   answer.result.is_duplicate = stored.origin.operation != batch.messages->front().origin.operation;
   return answer;
@@ -42,7 +43,8 @@ bool meets_outage(Context& ctx, NodeId producer, const MessageBatch& batch) {
   const double outage = ctx.outage();
   if (outage <= 0 || !ctx.random(service::kOutageDraws).chance(outage)) return false;
   const Origin& origin = batch.messages->front().origin;
-  ctx.record(service::kErrorAnswered, producer, origin.operation, 1, index(origin.client));
+  ctx.record(service::kErrorAnswered,
+             {.caller = producer, .operation = origin.operation, .is_outage = true, .client = origin.client});
   return true;
 }
 
@@ -65,8 +67,12 @@ std::int64_t message_id(const StoredEvent& message) {
 void record_stored(Context& ctx, NodeId producer, const StoredEvent& message, std::int32_t partition, Offset offset) {
   const Origin& origin = message.origin;
   if (!is_from_publisher(message))
-    ctx.record(kMessageReceived, producer, origin.operation, message_id(message), message.key);
-  ctx.record(kMessageStored, producer, origin.operation, place_of(partition, offset), index(origin.client));
+    ctx.record(
+        kMessageReceived,
+        {.producer = producer, .operation = origin.operation, .message_id = message_id(message), .key = message.key});
+  ctx.record(
+      kMessageStored,
+      {.producer = producer, .operation = origin.operation, .place = {partition, offset}, .client = origin.client});
 }
 
 void audit_inbound(Audit& audit) {

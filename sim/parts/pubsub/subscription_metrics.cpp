@@ -191,12 +191,15 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
                                counts_failures ? std::ranges::count_if(unprocessed.failed, is_in_window) : 0);
   }
   void on_event(const Record& event) {
-    if (event.name == kRebalanceEnded.id() && nodes().contains(event.peer)) rebalance_time_.add(event.time, event.c);
-    if (event.name == kMessageDelivered.id() && nodes().contains(event.peer)) handed_out_[event.a] = event.time;
-    if (event.name == kMessageRequeued.id() && nodes().contains(event.peer))
-      if (const auto crash = crashed_.find(event.peer); crash != crashed_.end() && handed_out_[event.a] < crash->second)
+    if (const auto ended = kRebalanceEnded.in(event); ended && nodes().contains(ended->group))
+      rebalance_time_.add(event.time, ended->duration.nanoseconds());
+    if (const auto delivered = kMessageDelivered.in(event); delivered && nodes().contains(delivered->subscriber))
+      handed_out_[delivered->operation] = event.time;
+    if (const auto requeued = kMessageRequeued.in(event); requeued && nodes().contains(requeued->subscriber))
+      if (const auto crash = crashed_.find(requeued->subscriber);
+          crash != crashed_.end() && handed_out_[requeued->operation] < crash->second)
         abandoned_time_.add(event.time, (event.time - crash->second).nanoseconds());
-    if (event.name == consuming::kMessageBegun.id() && is_member(event.node) && window().contains(event.time)) {
+    if (consuming::kMessageBegun.is(event) && is_member(event.node) && window().contains(event.time)) {
       const DeliveryAccount::Lag lag = account_.lag_at(event);
       lag_.add(event.time, lag.messages);
       if (lag.stored) lag_time_.add(event.time, (event.time - *lag.stored).nanoseconds());

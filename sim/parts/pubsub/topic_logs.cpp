@@ -10,12 +10,12 @@ namespace orrery::pubsub {
 namespace {
 
 bool changes_log(const Record& event) {
-  return event.name == kMessageStored.id() || event.name == kPartitionLed.id() ||
-         event.name == kTransactionReached.id() || event.name == kTransactionMarked.id();
+  return kMessageStored.is(event) || kPartitionLed.is(event) || kTransactionReached.is(event) ||
+         kTransactionMarked.is(event);
 }
 
 std::int32_t partition_changed(const Record& event) {
-  return event.name == kMessageStored.id() ? partition_in(event.b) : static_cast<std::int32_t>(event.a);
+  return kMessageStored.is(event) ? kMessageStored.of(event).place.partition : event.as<OfPartition>().partition;
 }
 
 // The log's entry at that offset must hold the message.
@@ -30,8 +30,8 @@ auto find_copy(TopicLogs::Message& message, const TopicLogs::Log& log, std::int6
 bool PartitionLeaders::is_outdated(const Record& event) {
   if (!changes_log(event)) return false;
   auto& [epoch, leader] = latest_[partition_changed(event)];
-  if (event.name == kPartitionLed.id() && event.b >= epoch) {
-    epoch = event.b;
+  if (const auto led = kPartitionLed.in(event); led && led->epoch >= epoch) {
+    epoch = led->epoch;
     leader = event.node;
   }
   return epoch > 0 && leader != event.node;
@@ -74,13 +74,14 @@ const TopicLogs::Log* TopicLogs::on_record(const Record& record) {
   if (record.kind == RecordKind::event) {
     on_event(record);
   } else if (record.kind == RecordKind::invoked) {
-    invocation(record.a) = {record.time, record.b, record.node};
-    if (roles_[index(record.node)] == Role::producer) published_by(record.a, record.node);
+    const auto invoked = record.as<records::Invoked>();
+    invocation(invoked.operation) = {record.time, invoked.key, record.node};
+    if (roles_[index(record.node)] == Role::producer) published_by(invoked.operation, record.node);
   } else if (record.kind == RecordKind::ok) {
-    Invocation& invoked = invocation(record.a);
+    Invocation& invoked = invocation(record.as<records::Completed>().operation);
     invoked.succeeded = record.time;
     if (invoked.message != nullptr) change(*invoked.message).is_acknowledged = true;
-  } else if (record.kind == RecordKind::restarted && record.a == 0 &&
+  } else if (record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk &&
              roles_[index(record.node)] == Role::handout_topic) {
     truncate(brokers_[record.node].logs[0], 0);
   }
@@ -108,19 +109,19 @@ TopicLogs::Message& TopicLogs::published_by(std::int64_t operation, NodeId clien
   return *message;
 }
 
-// `event` is message_received or message_confirmed.
-TopicLogs::Message& TopicLogs::identified(NodeId broker, const Record& event, NodeId producer) {
-  if (event.b == event.a) return published_by(event.a, invocation(event.a).client);
+TopicLogs::Message& TopicLogs::identified(NodeId broker, NodeId producer, std::int64_t operation, std::int64_t id,
+                                          Instant now) {
+  if (id == operation) return published_by(operation, invocation(operation).client);
   // If the operation is a `publish`, it has reached a broker in this form.
-  if (Message* original = invocation(event.a).message) change(*original).is_stored = true;
+  if (Message* original = invocation(operation).message) change(*original).is_stored = true;
   Brokers& brokers = brokers_[group_of(broker)];
-  Message*& message = brokers.by_id[event.b];
+  Message*& message = brokers.by_id[id];
   if (message == nullptr) {
-    message = &add(event.a, producer, static_cast<std::int64_t>(first_message_ + messages_.size()));
+    message = &add(operation, producer, static_cast<std::int64_t>(first_message_ + messages_.size()));
     message->broker = group_of(broker);
-    if (invocation(event.a).client == kNoNode) message->published = message->arrived = event.time;
+    if (invocation(operation).client == kNoNode) message->published = message->arrived = now;
   }
-  brokers.latest[event.a] = message;
+  brokers.latest[operation] = message;
   return *message;
 }
 
@@ -136,55 +137,59 @@ TopicLogs::Message& TopicLogs::change(Message& message) {
 }
 
 void TopicLogs::on_event(const Record& event) {
-  if (event.name == kMessageReceived.id()) {
-    received_ = &identified(event.node, event, event.peer);
-    received_->key = event.c;
+  if (const auto received = kMessageReceived.in(event)) {
+    received_ = &identified(event.node, received->producer, received->operation, received->message_id, event.time);
+    received_->key = received->key;
     // An MQTT broker acknowledges on receipt.
     if (roles_[index(event.node)] == Role::mqtt_broker) change(*received_).is_acknowledged = true;
-  } else if (event.name == kMessageConfirmed.id()) {
-    change(identified(event.peer, event, event.node)).is_acknowledged = true;
-  } else if (changes_log(event) || event.name == kMessagesDeleted.id() || event.name == kCommittedTo.id()) {
+  } else if (const auto confirmed = kMessageConfirmed.in(event)) {
+    Message& message =
+        identified(confirmed->broker, event.node, confirmed->operation, confirmed->message_id, event.time);
+    change(message).is_acknowledged = true;
+  } else if (changes_log(event) || kMessagesDeleted.is(event) || kCommittedTo.is(event)) {
     Brokers& brokers = brokers_[group_of(event.node)];
     Log& log = brokers.logs[partition_changed(event)];
     const bool is_outdated = brokers.leaders.is_outdated(event);
-    if (event.name == kMessageStored.id()) return store(log, event, is_outdated);
+    if (kMessageStored.is(event)) return store(log, event, is_outdated);
     if (is_outdated) return;
-    if (event.name == kMessagesDeleted.id()) log.deleted_to = std::min(event.c, log.end());
-    if (event.name == kCommittedTo.id()) log.committed_to = event.b;
-    if (event.name == kPartitionLed.id()) truncate(log, event.c);
-    if (event.name == kTransactionReached.id()) log.open[event.peer] = offset_in(event.b);
-    if (event.name == kTransactionMarked.id()) end_transaction(log, event);
+    if (const auto deleted = kMessagesDeleted.in(event)) log.deleted_to = std::min(deleted->log_start, log.end());
+    if (const auto committed = kCommittedTo.in(event)) log.committed_to = committed->high_watermark;
+    if (const auto led = kPartitionLed.in(event)) truncate(log, led->log_end);
+    if (const auto reached = kTransactionReached.in(event)) log.open[reached->producer] = reached->place.offset;
+    if (kTransactionMarked.is(event)) end_transaction(log, event);
   }
 }
 
 void TopicLogs::store(Log& log, const Record& stored, bool is_outdated) {
-  Message& message = received_ != nullptr ? *std::exchange(received_, nullptr)
-                                          : published_by(stored.a, NodeId{static_cast<std::uint32_t>(stored.c)});
+  const MessageStored copy = kMessageStored.of(stored);
+  Message& message =
+      received_ != nullptr ? *std::exchange(received_, nullptr) : published_by(copy.operation, copy.client);
   change(message).is_stored = true;
   if (message.first_broker == kNoNode) {
     message.first_broker = group_of(stored.node);
     message.arrived = stored.time;
   }
-  log.partition = partition_in(stored.b);
-  const std::int64_t offset = offset_in(stored.b);
+  log.partition = copy.place.partition;
+  const std::int64_t offset = copy.place.offset;
   if (is_outdated) return message.copies.push_back({&log, offset, true});
   truncate(log, offset);
   log.entries.resize(static_cast<std::size_t>(offset - log.first));
-  log.entries.push_back({&message, stored.peer, stored.time});
+  log.entries.push_back({&message, copy.producer, stored.time});
   message.copies.push_back({&log, offset});
 }
 
 // A commit acknowledges the transaction's messages. Those of an aborted one are not in the topic.
 void TopicLogs::end_transaction(Log& log, const Record& marked) {
-  const auto began = log.open.extract(marked.peer);
+  const TransactionMarked marker = kTransactionMarked.of(marked);
+  const auto began = log.open.extract(marker.producer);
   if (began.empty()) return;
-  log.marked[offset_in(marked.b)] = {marked.peer, began.mapped()};
-  for (std::int64_t offset = std::max(began.mapped(), log.first); offset < std::min(offset_in(marked.b), log.end());
+  log.marked[marker.place.offset] = {marker.producer, began.mapped()};
+  for (std::int64_t offset = std::max(began.mapped(), log.first); offset < std::min(marker.place.offset, log.end());
        ++offset) {
     Entry& entry = log.entries[static_cast<std::size_t>(offset - log.first)];
-    if (entry.producer != marked.peer || entry.message == nullptr) continue;
+    if (entry.producer != marker.producer || entry.message == nullptr) continue;
     Message& message = change(*entry.message);
-    if (marked.c == 1) {
+    if (marker.is_committed) {
       message.is_acknowledged = true;
     } else {
       message.copies.erase(find_copy(message, log, offset));

@@ -125,7 +125,7 @@ class TopicLogs {
   Invocation& invocation(std::int64_t operation);
   Message& add(std::int64_t operation, NodeId producer, std::int64_t sequence);
   Message& published_by(std::int64_t operation, NodeId client);
-  Message& identified(NodeId broker, const Record& event, NodeId producer);
+  Message& identified(NodeId broker, NodeId producer, std::int64_t operation, std::int64_t id, Instant now);
   Message& change(Message& message);
   static void archive(Log& log);
   void on_event(const Record& event);

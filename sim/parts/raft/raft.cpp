@@ -181,7 +181,7 @@ void Raft::become_follower(Context& ctx, Term term, NodeId because_of) {
   }
   show(ctx);
   if (left != Role::leader) return;
-  if (term > left_term) ctx.record(kSteppedDown, because_of, left_term, term);
+  if (term > left_term) ctx.record(kSteppedDown, {.reporter = because_of, .term = left_term, .later_term = term});
   leave_leadership(ctx);
   restart_election_timer(ctx);
 }
@@ -193,7 +193,7 @@ void Raft::become_pre_candidate(Context& ctx) {
   votes_.clear();
   ctx.cancel_timer(std::exchange(finalize_timer_, TimerId{}));
   show(ctx);
-  ctx.record(kPreVoteStarted, kNoNode, term() + 1);
+  ctx.record(kPreVoteStarted, {.term = term() + 1});
   restart_election_timer(ctx);
   for (const NodeId member : configuration().members())
     if (member != ctx.self()) send(ctx, member, PreVote{term() + 1, log_.last()});
@@ -209,7 +209,7 @@ void Raft::become_candidate(Context& ctx, bool is_transfer) {
   votes_.clear();
   is_transfer_ = is_transfer;
   show(ctx);
-  ctx.record(kCampaignStarted, kNoNode, term());
+  ctx.record(kCampaignStarted, {.term = term()});
   restart_election_timer(ctx);
   has_own_vote_ = false;
   when_durable(ctx, save_state(ctx), AskForVotes{});
@@ -224,7 +224,7 @@ void Raft::become_leader(Context& ctx) {
   role_ = Role::leader;
   leader_ = ctx.self();
   show(ctx);
-  ctx.record(kBecameLeader, kNoNode, term(), static_cast<std::int64_t>(votes_.count()));
+  ctx.record(kBecameLeader, {.term = term(), .votes = static_cast<std::int64_t>(votes_.count())});
   ctx.cancel_timer(std::exchange(election_timer_, TimerId{}));
   progress_.assign(group_.size(), Progress(log_.last_index() + 1));
   has_asked_for_election_ = false;

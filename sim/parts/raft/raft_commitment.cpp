@@ -29,7 +29,7 @@ bool Raft::has_committed_in_its_term() const { return log_.term_at(commit_) == t
 void Raft::commit_to(Context& ctx, LogIndex index) {
   if (index > commit_) {
     commit_ = index;
-    if (role_ == Role::leader) ctx.record(kEntriesCommitted, kNoNode, commit_, term());
+    if (role_ == Role::leader) ctx.record(kEntriesCommitted, {.index = commit_, .term = term()});
   }
   apply_committed(ctx);
   if (role_ == Role::leader) on_configuration_committed(ctx);
@@ -60,7 +60,7 @@ void Raft::apply(Context& ctx, LogIndex index, const Entry& entry) {
     // The leader has put the first unused position of the feed here, so that all replicas skip the same ones.
     if (changes_ && entry.kind == Entry::Kind::no_op) changes_->log().skip_to(entry.operation.value);
     apply_internal(ctx, entry);
-    ctx.record(kEntryApplied, kNoNode, index, 0, machine().running_digest());
+    ctx.record(kEntryApplied, {.index = index, .digest = machine().running_digest()});
     return;
   }
   const bool is_duplicate = has_taken_effect(entry.origin, entry.effect);
@@ -72,14 +72,18 @@ void Raft::apply(Context& ctx, LogIndex index, const Entry& entry) {
     if (role_ == Role::leader) journal(ctx).applied(ctx.self(), event);
   }
   data_.forget(entry.origin);
-  ctx.record(kEntryApplied, entry.origin.client, index, entry.origin.operation, machine().running_digest());
+  ctx.record(kEntryApplied, {.client = entry.origin.client,
+                             .index = index,
+                             .request = entry.origin.operation,
+                             .digest = machine().running_digest()});
   const bool is_refused = result && result->status != AnswerStatus::ok &&
                           (result->status != AnswerStatus::conflict || is_stale_token(*result));
   const bool is_redeliverable = entry.origin.answered_to == kRedeliverable;
   if (records_keys_ && (is_redeliverable || entry.effect != idempotency_key(entry.origin)))
-    ctx.record(kEntryKeyed, kNoNode, index, entry.effect);
-  if (records_keys_ && is_refused) ctx.record(kEntryRefused, kNoNode, index);
-  if (is_duplicate) ctx.record(kDuplicateSkipped, entry.origin.client, index, entry.origin.operation);
+    ctx.record(kEntryKeyed, {.index = index, .idempotency_key = entry.effect});
+  if (records_keys_ && is_refused) ctx.record(kEntryRefused, {.index = index});
+  if (is_duplicate)
+    ctx.record(kDuplicateSkipped, {.client = entry.origin.client, .index = index, .request = entry.origin.operation});
 
   const auto asked = pending_.extract(entry.effect);
   if (asked.empty()) return;

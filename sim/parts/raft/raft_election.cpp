@@ -28,7 +28,7 @@ Duration Raft::next_election_timeout(Context& ctx) {
 void Raft::on_election_timeout(Context& ctx) {
   ORRERY_CHECK(role_ != Role::leader, "no election timer to run in a leader");
   if (role_ == Role::candidate)
-    ctx.record(kCampaignTimedOut, kNoNode, term(), static_cast<std::int64_t>(votes_.count()));
+    ctx.record(kCampaignTimedOut, {.term = term(), .votes = static_cast<std::int64_t>(votes_.count())});
   if (!may_campaign(ctx)) return restart_election_timer(ctx);
   if (settings_.pre_vote)
     become_pre_candidate(ctx);
@@ -46,7 +46,7 @@ bool Raft::may_campaign(Context& ctx) const {
 // The candidate's own vote is durable: now it counts, and now the others may learn of the term.
 void Raft::fulfil(Context& ctx, const AskForVotes&) {
   if (role_ != Role::candidate) return;
-  ctx.record(kVoteGranted, ctx.self(), term());
+  ctx.record(kVoteGranted, {.candidate = ctx.self(), .term = term()});
   for (const NodeId member : configuration().members())
     if (member != ctx.self()) send(ctx, member, RequestVote{term(), log_.last(), is_transfer_});
   count_vote(ctx, ctx.self());
@@ -75,7 +75,7 @@ bool Raft::may_grant(NodeId candidate, const RequestVote& request) const {
 bool Raft::is_up_to_date(LogPosition candidate) const { return candidate >= log_.last(); }
 
 void Raft::fulfil(Context& ctx, const Answer<RequestVoteReply>& answer) {
-  if (answer.reply.granted) ctx.record(kVoteGranted, answer.to, answer.reply.term);
+  if (answer.reply.granted) ctx.record(kVoteGranted, {.candidate = answer.to, .term = answer.reply.term});
   send(ctx, answer.to, answer.reply);
 }
 

@@ -45,7 +45,7 @@ bool MemberWait::delays_commit(Context& ctx) {
   if (timer_ == TimerId{}) {
     const auto [member, deadline] =
         *std::ranges::min_element(deadlines_, {}, [](const auto& one) { return one.second; });
-    ctx.record(kMemberAwaited, member);
+    ctx.record(kMemberAwaited, {.server = member});
     timer_ = ctx.set_timer(kMemberWait, deadline - ctx.clock());
   }
   return true;

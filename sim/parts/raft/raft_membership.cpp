@@ -13,11 +13,12 @@ namespace orrery {
 using namespace raft;
 
 void Raft::show_configuration(Context& ctx) const {
-  ctx.record(kConfigurationAdopted, kNoNode, configurations_.latest_index(), 0, configuration().positions_in(group_));
+  ctx.record(kConfigurationAdopted,
+             {.index = configurations_.latest_index(), .members = configuration().positions_in(group_)});
 }
 
 void Raft::refuse_order(Context& ctx, NodeId peer, std::string_view reason) const {
-  ctx.record(kOrderRefused, peer, term());
+  ctx.record(kOrderRefused, {.server = peer, .term = term()});
   ctx.reject_order(reason);
 }
 
@@ -95,7 +96,7 @@ void Raft::continue_catching_up(Context& ctx) {
     return;
   }
   if (ctx.clock() - change_->round_began < settings_.election_timeout.low) {
-    ctx.record(kCaughtUp, change_->peer, term(), change_->round);
+    ctx.record(kCaughtUp, {.server = change_->peer, .term = term(), .rounds = change_->round});
     return append_change(ctx, configuration().with(change_->peer));
   }
   if (change_->round == settings_.catch_up_rounds) return abort_change(ctx);
@@ -105,18 +106,21 @@ void Raft::continue_catching_up(Context& ctx) {
 }
 
 void Raft::abort_change(Context& ctx) {
-  ctx.record(kChangeAborted, change_->peer, term(), change_->round);
+  ctx.record(kChangeAborted, {.server = change_->peer, .term = term(), .rounds = change_->round});
   change_.reset();
 }
 
 // Section 4.2.2: a leader that is no member leads until the configuration without it is committed.
 void Raft::on_configuration_committed(Context& ctx) {
   if (change_ && change_->index != 0 && change_->index <= commit_) {
-    ctx.record(kChangeCommitted, change_->peer, term(), change_->index, configuration().positions_in(group_));
+    ctx.record(kChangeCommitted, {.server = change_->peer,
+                                  .term = term(),
+                                  .index = change_->index,
+                                  .members = configuration().positions_in(group_)});
     change_.reset();
   }
   if (is_member(ctx.self()) || configurations_.latest_index() > commit_) return;
-  ctx.record(kLeftCluster, kNoNode, term());
+  ctx.record(kLeftCluster, {.term = term()});
   become_follower(ctx, term(), kNoNode);
 }
 

@@ -18,7 +18,7 @@ void Raft::on_quorum_timer(Context& ctx) {
     return member == ctx.self() || ctx.clock() - progress_of(member).heard <= settings_.election_timeout.low;
   });
   if (is_majority(heard, configuration().size())) return restart_quorum_timer(ctx);
-  ctx.record(kQuorumLost, kNoNode, term(), static_cast<std::int64_t>(heard));
+  ctx.record(kQuorumLost, {.term = term(), .reachable = static_cast<std::int64_t>(heard)});
   become_follower(ctx, term(), kNoNode);
 }
 

@@ -13,7 +13,7 @@ void Raft::append(Context& ctx, EntryPtr entry) {
   save_state(ctx);
   log_.append(ctx.storage(), entry);
   disk_.wrote();
-  ctx.record(kEntryAppended, kNoNode, log_.last_index(), entry->term, entry->digest);
+  ctx.record(kEntryAppended, {.index = log_.last_index(), .term = entry->term, .digest = entry->digest});
   if (entry->kind != Entry::Kind::configuration) return;
   configurations_.adopt(log_.last_index(), entry->configuration);
   show_configuration(ctx);
@@ -136,7 +136,7 @@ void Raft::truncate(Context& ctx, LogIndex last) {
   save_state(ctx);
   log_.truncate(ctx.storage(), last);
   disk_.wrote();
-  ctx.record(kLogTruncated, kNoNode, last);
+  ctx.record(kLogTruncated, {.index = last});
   if (configurations_.truncate(last)) show_configuration(ctx);
 }
 

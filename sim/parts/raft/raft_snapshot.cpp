@@ -29,9 +29,10 @@ void Raft::recall(Context& ctx) {
   const LogPosition base = snapshot_ == nullptr ? LogPosition() : snapshot_->last;
   if (log_.recall(ctx.storage(), base, settings_.trailing_logs)) disk_.wrote();
   const LogPosition last = log_.last();
-  ctx.record(kLogRecalled, kNoNode, last.index, base.index, machine().running_digest());
+  ctx.record(kLogRecalled,
+             {.last_index = last.index, .snapshot_index = base.index, .digest = machine().running_digest()});
   if (last.index > base.index)
-    ctx.record(kEntryRecalled, kNoNode, last.index, last.term, log_.entry(last.index)->digest);
+    ctx.record(kEntryRecalled, {.index = last.index, .term = last.term, .digest = log_.entry(last.index)->digest});
   adopt_configurations_of_log();
   show_configuration(ctx);
   // Before the crash this server may have promised a leader not to vote for another while its lease runs.
@@ -95,7 +96,7 @@ void Raft::fulfil(Context& ctx, const FinishSnapshot& promise) {
     disk_.wrote();
   }
   configurations_.compact(snapshot.last.index);
-  ctx.record(kSnapshotTaken, kNoNode, snapshot.last.index, snapshot.last.term, snapshot.digest);
+  ctx.record(kSnapshotTaken, {.index = snapshot.last.index, .term = snapshot.last.term, .digest = snapshot.digest});
 }
 
 // Whoever lacks what the log no longer has. It goes by itself and not in the stream of the small messages, where a
@@ -103,7 +104,8 @@ void Raft::fulfil(Context& ctx, const FinishSnapshot& promise) {
 void Raft::send_snapshot(Context& ctx, NodeId follower, Progress& progress) {
   ORRERY_CHECK(snapshot_ != nullptr, "a snapshot that covers the compacted entries");
   ctx.send(follower, InstallSnapshot{term(), snapshot_}, Transport::transfer);
-  ctx.record(kSnapshotSent, follower, term(), snapshot_->last.index, snapshot_->size);
+  ctx.record(kSnapshotSent,
+             {.follower = follower, .term = term(), .index = snapshot_->last.index, .bytes = snapshot_->size});
   progress.on_snapshot_sent(snapshot_->last.index, ctx.clock());
 }
 
@@ -144,7 +146,8 @@ void Raft::fulfil(Context& ctx, const FinishInstallation& promise) {
     disk_.wrote();
     adopt_snapshot(ctx, snapshot);
     adopt_configurations_of_log();
-    ctx.record(kSnapshotInstalled, kNoNode, snapshot.last.index, snapshot.last.term, snapshot.digest);
+    ctx.record(kSnapshotInstalled,
+               {.index = snapshot.last.index, .term = snapshot.last.term, .digest = snapshot.digest});
     show_configuration(ctx);
   }
   if (promise.term == term())

@@ -32,7 +32,7 @@ void SyncSource::block(Context& ctx) {
     ctx.reset_timer(fetch_timer_, kFetchTimeout, settings_.fetch_timeout - silence);
   report_deadline_ = heard_ + settings_.report_timeout;
   schedule_report(ctx);
-  ctx.record(kSyncSourceSilent, blocker_);
+  ctx.record(kSyncSourceSilent, {.server = blocker_});
 }
 
 void SyncSource::unblock(Context& ctx) {
@@ -82,7 +82,7 @@ void SyncSource::on_reset(Context& ctx, NodeId peer) {
 void SyncSource::on_timer(Context& ctx, TimerId timer) {
   if (timer == fetch_timer_) {
     fetch_timer_ = {};
-    ctx.record(kSyncSourceTimedOut, blocker_);
+    ctx.record(kSyncSourceTimedOut, {.server = blocker_});
   } else if (timer == report_timer_) {
     report_timer_ = {};
     send_report(ctx);

@@ -35,7 +35,7 @@ void Raft::transfer_before_stop(Context& ctx) {
 
 void Raft::begin_transfer(Context& ctx, NodeId target) {
   transfer_ = Transfer{target, false};
-  ctx.record(kTransferStarted, target, term());
+  ctx.record(kTransferStarted, {.server = target, .term = term()});
   ctx.reset_timer(transfer_timer_, kTransferTimeout, settings_.election_timeout.low);
   send_heartbeats(ctx);
   continue_transfer(ctx);
@@ -53,7 +53,7 @@ void Raft::continue_transfer(Context& ctx) {
 // If nobody else leads after about an election timeout, the leader accepts requests again.
 void Raft::on_transfer_timeout(Context& ctx) {
   if (!transfer_) return;
-  ctx.record(kTransferAborted, transfer_->target, term());
+  ctx.record(kTransferAborted, {.server = transfer_->target, .term = term()});
   transfer_.reset();
   if (ctx.is_stopping()) transfer_before_stop(ctx);
   continue_change(ctx);

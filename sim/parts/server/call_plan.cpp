@@ -60,7 +60,7 @@ std::vector<steps::Handler> short_forms_of_service(const ParameterValues& values
   return handlers;
 }
 
-const steps::Handler* first_writing(const std::vector<steps::Handler>& handlers) {
+const steps::Handler* first_writing(std::span<const steps::Handler> handlers) {
   const auto found = std::ranges::find_if(
       handlers, [](const steps::Handler& handler) { return handler.has_data_call && !is_query(handler.name); });
   return found == handlers.end() ? nullptr : &*found;

@@ -1,6 +1,7 @@
 // The steps that a service's `calls` stand for if it has no `handles`.
 #pragma once
 
+#include <span>
 #include <vector>
 
 #include "base/core/parameters.h"
@@ -12,6 +13,6 @@ namespace orrery {
 // committed once its other calls have succeeded, and by default publishes after that.
 std::vector<steps::Handler> short_forms_of_service(const ParameterValues& values);
 // The first handler of a write that calls a store; null if there is none.
-const steps::Handler* first_writing(const std::vector<steps::Handler>& handlers);
+const steps::Handler* first_writing(std::span<const steps::Handler> handlers);
 
 }  // namespace orrery

@@ -111,8 +111,8 @@ std::optional<std::int64_t> KeyLocks::next(Context& ctx) {
     ctx.cancel_timer(first.timer);
   }
   spans::end(ctx, first.wait);
-  ctx.record(service::kLockAwaited, kNoNode, first.origin.operation, (ctx.clock() - first.since).nanoseconds(),
-             index(first.origin.client));
+  ctx.record(service::kLockAwaited,
+             {.operation = first.origin.operation, .wait = ctx.clock() - first.since, .client = first.origin.client});
   return first.job;
 }
 

@@ -59,7 +59,8 @@ AnswerStatus Server::admission(Context& ctx, NodeId caller, const ServiceCall& c
     return AnswerStatus::rejected;
   }
   if (const double outage = ctx.outage(); outage > 0 && ctx.random(service::kOutageDraws).chance(outage)) {
-    ctx.record(service::kErrorAnswered, caller, call.origin.operation, 1, index(call.origin.client));
+    ctx.record(service::kErrorAnswered,
+               {.caller = caller, .operation = call.origin.operation, .is_outage = true, .client = call.origin.client});
     spans::blame(ctx, call.origin, spans::kOutage);
     return AnswerStatus::failed;
   }

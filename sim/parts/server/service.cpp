@@ -193,7 +193,7 @@ void Service::begin(Context& ctx, std::uint32_t slot) {
   // Where there is data, only the store knows the result of a repeated request.
   const auto [keys, now] = idempotency_keys(ctx);
   if (keys != nullptr && !store_ && !request.handler->has_data_call && keys->knows(request.idempotency_key, now)) {
-    tell(ctx, kEffectKnown, request, request.idempotency_key);
+    tell_effect(ctx, true, request);
     return answer(ctx, slot, AnswerStatus::ok);
   }
   request.has_worker = true;
@@ -305,12 +305,16 @@ void Service::free_worker(Request& request) {
   pool_.release();
 }
 
-void Service::tell(Context& ctx, Name event, const Request& request, std::int64_t b) {
-  if (!request.is_probe) ctx.record(event, request.from, request.origin.operation, b, index(request.origin.client));
+void Service::tell_effect(Context& ctx, bool is_known, const Request& request) {
+  if (request.is_probe) return;
+  ctx.record(is_known ? kEffectKnown : kEffectApplied, {.caller = request.from,
+                                                        .operation = request.origin.operation,
+                                                        .idempotency_key = request.idempotency_key,
+                                                        .client = request.origin.client});
 }
 
-void Service::blame(Context& ctx, Name event, const Request& request, std::int64_t b) {
-  if (!request.is_probe) spans::record_reason(ctx, event, request.from, request.origin, b);
+void Service::blame(Context& ctx, Name event, const Request& request, std::int64_t detail) {
+  if (!request.is_probe) spans::record_reason(ctx, event, request.from, request.origin, detail);
 }
 
 // What changes and changes back within a handler is no change.

@@ -149,9 +149,9 @@ class Service : public Node, private StepOwner {
   void respond(Context& ctx, std::uint32_t slot);
   void exchange_workers(Context& ctx);
   void free_worker(Request& request);
-  void tell(Context& ctx, Name event, const Request& request, std::int64_t b = 0);
-  // The same for an event that makes the request fail.
-  static void blame(Context& ctx, Name event, const Request& request, std::int64_t b = 0);
+  static void tell_effect(Context& ctx, bool is_known, const Request& request);
+  // Records an event that makes the request fail.
+  static void blame(Context& ctx, Name event, const Request& request, std::int64_t detail = 0);
   void end_handler(Context& ctx);
 
   const ParameterValues values_;

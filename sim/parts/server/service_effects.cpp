@@ -29,7 +29,7 @@ void Service::serve(Context& ctx, std::uint32_t slot) {
   copy_->on_written(store_->written());
   if (is_audited_)
     for (const StoredEvent& event : store_->written())
-      ctx.record(store::kValueStored, request.from, event.key, event.version, event.value);
+      ctx.record(store::kValueStored, {request.from, event.key, event.version, event.value});
   if (!after_commit.steps.empty() && !store_->written().empty())
     request.event = StoredValue::of(store_->written().back());
   const bool is_write = !store_->machine().is_read(request.operation.what);
@@ -78,7 +78,7 @@ void Service::apply_effect(Context& ctx, Request& request) {
     if (request.operation.undoes != 0 && !was_applied) return;
   }
   const bool is_known = is_idempotent_ && keys->knows(request.idempotency_key, now);
-  tell(ctx, is_known ? kEffectKnown : kEffectApplied, request, request.idempotency_key);
+  tell_effect(ctx, is_known, request);
   if (!is_known) journal(ctx).had_effect(ctx.self(), request.origin, request.idempotency_key, is_idempotent_);
   if (is_idempotent_ && !is_known) keys->add(request.idempotency_key, now);
 }

@@ -7,7 +7,6 @@
 #include "parts/kit/store_operations.h"
 #include "parts/protocol/bulk_rows.h"
 #include "parts/protocol/fence.h"
-#include "parts/protocol/fence.h"
 #include "parts/protocol/service_events.h"
 #include "parts/server/call_plan.h"
 #include "parts/server/service.h"

@@ -151,7 +151,8 @@ void SharedCache::look_up(Context& ctx, std::uint32_t slot) {
   if (call.operation.what == client_history::kGet) {
     const auto entry = entries_.find(static_cast<std::uint64_t>(key), ctx.clock());
     const bool is_hit = entry && entry->is_fresh && entry->value.version >= call.operation.expected;
-    ctx.record(is_hit ? kEntryFound : kEntryMissing, request.from, call.origin.operation, key);
+    ctx.record(is_hit ? kEntryFound : kEntryMissing,
+               {.caller = request.from, .operation = call.origin.operation, .key = key});
     if (is_hit) {
       server_.respond(ctx, request.from, {call.from, entry->value});
       return requests_.release(slot);

@@ -14,10 +14,16 @@
 
 namespace orrery {
 
-// peer: the caller, a: the operation, b: the key.
-inline constexpr DomainEvent kEntryFound{"entry_found", Tone::plain, Weight::detail, "serves key {b} from the cache"};
-inline constexpr DomainEvent kEntryMissing{"entry_missing", Tone::undecided, Weight::detail,
-                                           "does not have key {b} in the cache"};
+struct CacheLookup {
+  NodeId caller = kNoNode;
+  OperationNumber operation = 0;
+  std::int64_t key = 0;
+  ORRERY_FIELDS(caller, operation, key, _);
+};
+inline constexpr EventOf<CacheLookup> kEntryFound{"entry_found", Tone::plain, Weight::detail,
+                                                  "serves key {key} from the cache"};
+inline constexpr EventOf<CacheLookup> kEntryMissing{"entry_missing", Tone::undecided, Weight::detail,
+                                                    "does not have key {key} in the cache"};
 
 class SharedCache final : public Node, private CallOwner {
  public:

@@ -1,9 +1,12 @@
-// What directories, shards and routers show of themselves. Positions are those of keyspace.h, `a` up to, and without,
-// `b`.
+// What directories, shards and routers show of themselves. Positions are those of keyspace.h. A range runs from
+// `start` up to, and without, `end`.
 #pragma once
+
+#include <cstdint>
 
 #include "base/core/observed.h"
 #include "parts/data/shard_map.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery::sharding {
 
@@ -17,38 +20,86 @@ inline constexpr Word kSteady{"steady"}, kGiving{"giving", Standing::undecided},
 inline constexpr Word kMovingWords[] = {kSteady, kGiving, kTaking};
 inline constexpr Field kMoving{"hand_over", ValueType::name, kMovingWords, Shown::as_text, "{}", Weight::detail};
 
-// The directory, beside the events of parts/data/shard_map.h: peer: a shard, c: the epoch from which it holds.
-inline constexpr DomainEvent kMoveCancelled{"move_cancelled", Tone::plain, Weight::detail,
-                                            "cancels the migration of range {a}..{b} to {peer}"};
-inline constexpr DomainEvent kMoveFailed{
+// The directory, beside the events of parts/data/shard_map.h.
+// Its `owner` is the one that the move was for. Only a leaderless ring gives the epoch.
+inline constexpr EventOf<RangePlacement> kMoveCancelled{"move_cancelled", Tone::plain, Weight::detail,
+                                                        "cancels the migration of range {start}..{end} to {owner}"};
+struct RangeToTarget {
+  NodeId target = kNoNode;
+  std::int64_t start = 0, end = 0;
+  ORRERY_FIELDS(target, start, end, _);
+};
+inline constexpr EventOf<RangeToTarget> kMoveFailed{
     "move_failed", Tone::failing, Weight::story,
-    "fails to migrate range {a}..{b}: {peer} keeps an orphaned copy until delete_after has passed"};
-// peer: the balancer that asked for it.
-inline constexpr DomainEvent kMoveRefused{
+    "fails to migrate range {start}..{end}: {target} keeps an orphaned copy until delete_after has passed"};
+struct RefusedMove {
+  NodeId balancer = kNoNode;
+  std::int64_t start = 0, end = 0;
+  ORRERY_FIELDS(balancer, start, end, _);
+};
+inline constexpr EventOf<RefusedMove> kMoveRefused{
     "move_refused", Tone::undecided, Weight::detail,
-    "rejects {peer}'s request to migrate range {a}..{b}: shards busy or map outdated"};
-// peer: the owner, c: where the second half begins.
-inline constexpr DomainEvent kRangeSplit{"range_split", Tone::plain, Weight::detail,
-                                         "splits {peer}'s range {a}..{b} at {c}"};
-inline constexpr DomainEvent kSplitRefused{"split_refused", Tone::undecided, Weight::detail,
-                                           "cannot split {peer}'s range {a}..{b}"};
-// c: its size in MB.
-inline constexpr DomainEvent kJumboFound{
+    "rejects {balancer}'s request to migrate range {start}..{end}: shards busy or map outdated"};
+
+struct SplitRange {
+  NodeId owner = kNoNode;
+  std::int64_t start = 0, end = 0;
+  std::int64_t position = 0;  // where the second half begins
+  ORRERY_FIELDS(owner, start, end, position);
+};
+inline constexpr EventOf<SplitRange> kRangeSplit{"range_split", Tone::plain, Weight::detail,
+                                                 "splits {owner}'s range {start}..{end} at {position}"};
+struct RefusedSplit {
+  NodeId owner = kNoNode;
+  std::int64_t start = 0, end = 0;
+  ORRERY_FIELDS(owner, start, end, _);
+};
+inline constexpr EventOf<RefusedSplit> kSplitRefused{"split_refused", Tone::undecided, Weight::detail,
+                                                     "cannot split {owner}'s range {start}..{end}"};
+struct JumboChunk {
+  NodeId owner = kNoNode;
+  std::int64_t start = 0, end = 0, megabytes = 0;
+  ORRERY_FIELDS(owner, start, end, megabytes);
+};
+inline constexpr EventOf<JumboChunk> kJumboFound{
     "jumbo_chunk_found", Tone::failing, Weight::story,
-    "marks {peer}'s range {a}..{b} as jumbo: it cannot be split, and {c} MB is too large to migrate"};
-// a: pieces that are to move, b: of how many, c: the share in percent.
-inline constexpr DomainEvent kReshardingBegan{"resharding_began", Tone::undecided, Weight::story,
-                                              "starts resharding: {a} of {b} chunks ({c}%) must migrate"};
-inline constexpr DomainEvent kReshardingEnded{"resharding_ended", Tone::serving, Weight::story,
-                                              "finishes resharding after migrating {a} chunk{s}"};
-inline constexpr DomainEvent kShardAdded{"shard_added", Tone::serving, Weight::story, "adds {peer} to the cluster"};
-inline constexpr DomainEvent kShardDrained{"shard_drained", Tone::undecided, Weight::story, "starts draining {peer}"};
-inline constexpr DomainEvent kShardRemoved{"shard_removed", Tone::down, Weight::story,
-                                           "removes the drained {peer} from the cluster"};
-// c: the epoch by which others have all its pieces.
-inline constexpr DomainEvent kShardAbandoned{"shard_abandoned", Tone::failing, Weight::story,
-                                             "abandons {peer} and reassigns its {a} chunk{s} without the data"};
-// Why an operator's order is not carried out; c of the event.
+    "marks {owner}'s range {start}..{end} as jumbo: it cannot be split, and {megabytes} MB is too large to migrate"};
+
+struct ReshardingBegan {
+  std::int64_t chunks_to_move = 0, chunks = 0, percent = 0;
+  ORRERY_FIELDS(_, chunks_to_move, chunks, percent);
+};
+inline constexpr EventOf<ReshardingBegan> kReshardingBegan{
+    "resharding_began", Tone::undecided, Weight::story,
+    "starts resharding: {chunks_to_move} of {chunks} chunks ({percent}%) must migrate"};
+struct ReshardingEnded {
+  std::int64_t chunks_moved = 0;
+  ORRERY_FIELDS(_, chunks_moved, _, _);
+};
+inline constexpr EventOf<ReshardingEnded> kReshardingEnded{
+    "resharding_ended", Tone::serving, Weight::story, "finishes resharding after migrating {chunks_moved} chunk{s}"};
+
+struct MemberShard {
+  NodeId shard = kNoNode;
+  ORRERY_FIELDS(shard, _, _, _);
+};
+inline constexpr EventOf<MemberShard> kShardAdded{"shard_added", Tone::serving, Weight::story,
+                                                  "adds {shard} to the cluster"};
+inline constexpr EventOf<MemberShard> kShardDrained{"shard_drained", Tone::undecided, Weight::story,
+                                                    "starts draining {shard}"};
+inline constexpr EventOf<MemberShard> kShardRemoved{"shard_removed", Tone::down, Weight::story,
+                                                    "removes the drained {shard} from the cluster"};
+struct AbandonedShard {
+  NodeId shard = kNoNode;
+  std::int64_t chunks = 0;
+  std::int64_t epoch = 0;  // by which other shards own all its chunks
+  ORRERY_FIELDS(shard, chunks, _, epoch);
+};
+inline constexpr EventOf<AbandonedShard> kShardAbandoned{
+    "shard_abandoned", Tone::failing, Weight::story,
+    "abandons {shard} and reassigns its {chunks} chunk{s} without the data"};
+
+// Why an operator's order is not carried out.
 enum class Refused : std::int64_t {
   only_the_last_can_go,
   has_data,
@@ -63,79 +114,178 @@ enum class Refused : std::int64_t {
   is_outside_zone,
   is_jumbo
 };
-inline constexpr DomainEvent kOrderRefused{
+struct RefusedShardOrder {
+  NodeId shard = kNoNode;
+  std::int64_t key = 0;
+  Refused reason = {};
+  ORRERY_FIELDS(shard, key, _, reason);
+};
+inline constexpr EventOf<RefusedShardOrder> kOrderRefused{
     "shard_order_refused", Tone::failing, Weight::story,
-    "rejects the admin command for {peer}: {c|this placement can remove only the last shard|the shard is already a "
-    "member|the shard is not a member; use add-shard first|the last remaining shard cannot be removed|the shard "
+    "rejects the admin command for {shard}: {reason|this placement can remove only the last shard|the shard is already "
+    "a member|the shard is not a member; use add-shard first|the last remaining shard cannot be removed|the shard "
     "already owns the key or is receiving it|the source or target is busy with another migration|manual moves require "
-    "placement ranges or slots|splitting requires range_max and is not possible on Redis|a range already starts "
-    "at that key, or the range is migrating|the last shard of a zone cannot be removed|the shard is not in the "
-    "key's zone|the chunk is jumbo; set force_jumbo to move it}"};
+    "placement ranges or slots|splitting requires range_max and is not possible on Redis|a range already starts at "
+    "that key, or the range is migrating|the last shard of a zone cannot be removed|the shard is not in the key's zone|"
+    "the chunk is jumbo; set force_jumbo to move it}"};
 
-// A shard: c is the epoch, of `released` the time for which the range was paused.
-inline constexpr DomainEvent kTookOver{"range_taken_over", Tone::in_charge, Weight::detail,
-                                       "starts serving range {a}..{b}, epoch {c}"};
-inline constexpr DomainEvent kHandedOver{"range_handed_over", Tone::plain, Weight::detail,
-                                         "transfers ownership of range {a}..{b} to {peer}"};
-inline constexpr DomainEvent kPaused{"range_paused", Tone::paused, Weight::detail,
-                                     "pauses requests for range {a}..{b} during the cutover to {peer}"};
-// A write is done: a: the key, b: its position, c: the version that it has made.
-inline constexpr DomainEvent kStored{"stored", Tone::plain, Weight::detail, "writes version {c} of key {a}"};
-// Half of a shard's requests and more are for one key. a: its position, b: the key, c: the share in percent.
-inline constexpr DomainEvent kKeyHot{"key_hot", Tone::failing, Weight::story,
-                                     "has a hot key: {c}% of its requests are for key {b}"};
-inline constexpr DomainEvent kKeyCooled{"key_cooled", Tone::plain, Weight::detail,
-                                        "no longer sees key {b} as a hot key"};
-// a: bytes, b: the copy, c: the batch.
-inline constexpr DomainEvent kBatchSent{"batch_sent", Tone::plain, Weight::detail,
-                                        "sends a migration batch of {a} bytes to {peer}"};
-inline constexpr DomainEvent kBatchReceived{"batch_received", Tone::plain, Weight::detail,
-                                            "applies a migration batch of {a} bytes from {peer}"};
-// a: the client's operation, b: the position, c: the client. peer: who has it, as far as the shard knows.
-inline constexpr DomainEvent kMisrouted{"misrouted", Tone::undecided, Weight::detail,
-                                        "redirects operation {op} to {peer}, the owner of key position {b}"};
+// A shard.
+struct RangeTakenOver {
+  NodeId former_owner = kNoNode;  // if the shard knows it
+  std::int64_t start = 0, end = 0, epoch = 0;
+  ORRERY_FIELDS(former_owner, start, end, epoch);
+};
+inline constexpr EventOf<RangeTakenOver> kTookOver{"range_taken_over", Tone::in_charge, Weight::detail,
+                                                   "starts serving range {start}..{end}, epoch {epoch}"};
+struct RangeHandedOver {
+  NodeId target = kNoNode;
+  std::int64_t start = 0, end = 0;
+  Duration pause = {};  // of the requests for the range
+  ORRERY_FIELDS(target, start, end, pause);
+};
+inline constexpr EventOf<RangeHandedOver> kHandedOver{"range_handed_over", Tone::plain, Weight::detail,
+                                                      "transfers ownership of range {start}..{end} to {target}"};
+inline constexpr EventOf<RangeToTarget> kPaused{
+    "range_paused", Tone::paused, Weight::detail,
+    "pauses requests for range {start}..{end} during the cutover to {target}"};
 
-// A router has asked all shards how many records they have. a: the client's operation, b: the sum.
-inline constexpr DomainEvent kCounted{"counted", Tone::plain, Weight::detail, "counts {b} record{s} across all shards"};
+struct KeyStored {
+  std::int64_t key = 0, position = 0, new_version = 0;
+  ORRERY_FIELDS(_, key, position, new_version);
+};
+// A write is done.
+inline constexpr EventOf<KeyStored> kStored{"stored", Tone::plain, Weight::detail,
+                                            "writes version {new_version} of key {key}"};
+
+struct KeyHeat {
+  std::int64_t position = 0, key = 0;
+  std::int64_t percent = 0;  // of the shard's requests; 0 once the key has cooled
+  ORRERY_FIELDS(_, position, key, percent);
+};
+// At least half of a shard's requests are for one key.
+inline constexpr EventOf<KeyHeat> kKeyHot{"key_hot", Tone::failing, Weight::story,
+                                          "has a hot key: {percent}% of its requests are for key {key}"};
+inline constexpr EventOf<KeyHeat> kKeyCooled{"key_cooled", Tone::plain, Weight::detail,
+                                             "no longer sees key {key} as a hot key"};
+
+struct MigrationBatch {
+  NodeId shard = kNoNode;  // at the other end
+  std::int64_t bytes = 0;
+  std::int64_t copy = 0, batch = 0;  // together they identify the batch at its sender
+  ORRERY_FIELDS(shard, bytes, copy, batch);
+};
+inline constexpr EventOf<MigrationBatch> kBatchSent{"batch_sent", Tone::plain, Weight::detail,
+                                                    "sends a migration batch of {bytes} bytes to {shard}"};
+inline constexpr EventOf<MigrationBatch> kBatchReceived{"batch_received", Tone::plain, Weight::detail,
+                                                        "applies a migration batch of {bytes} bytes from {shard}"};
+
+struct Misrouted {
+  NodeId owner = kNoNode;  // as far as the shard knows
+  OperationNumber operation = 0;
+  std::int64_t position = 0;
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(owner, operation, position, client);
+};
+inline constexpr EventOf<Misrouted> kMisrouted{
+    "misrouted", Tone::undecided, Weight::detail,
+    "redirects operation {operation} to {owner}, the owner of key position {position}"};
+
+struct RecordsCounted {
+  NodeId caller = kNoNode;
+  OperationNumber operation = 0;
+  std::int64_t count = 0;
+  ORRERY_FIELDS(caller, operation, count, _);
+};
+// A router has asked all shards how many records they have.
+inline constexpr EventOf<RecordsCounted> kCounted{"counted", Tone::plain, Weight::detail,
+                                                  "counts {count} record{s} across all shards"};
 
 // A router has asked the nodes of a Redis Cluster which master serves each slot.
-inline constexpr DomainEvent kTopologyRefreshed{"topology_refreshed", Tone::plain, Weight::detail,
-                                                "asks the Redis nodes for the current topology"};
+inline constexpr EventOf<> kTopologyRefreshed{"topology_refreshed", Tone::plain, Weight::detail,
+                                              "asks the Redis nodes for the current topology"};
 
-// A node of a Redis Cluster. a: the size in MB of a key that is much larger than the others.
-inline constexpr DomainEvent kLargeKeyMoves{"large_key_moves", Tone::slow, Weight::story,
-                                            "blocks while migrating a key of {a} MB to {peer}"};
-// a: how long it did nothing else, in nanoseconds.
-inline constexpr DomainEvent kStalled{"keys_migrated", Tone::slow, Weight::detail,
-                                      "finishes a blocking migration of keys to {peer}"};
-inline constexpr DomainEvent kFailureAgreed{"failure_agreed", Tone::failing, Weight::detail,
-                                            "marks {peer} as failed: a majority of masters agree"};
-inline constexpr DomainEvent kPromotionAsked{"promotion_asked", Tone::undecided, Weight::story,
-                                             "requests votes to replace {peer} as master, epoch {a}"};
-inline constexpr DomainEvent kPromotionBarred{
+// A node of a Redis Cluster.
+struct LargeKeyMove {
+  NodeId target = kNoNode;
+  std::int64_t megabytes = 0;
+  ORRERY_FIELDS(target, megabytes, _, _);
+};
+// The key is much larger than the others.
+inline constexpr EventOf<LargeKeyMove> kLargeKeyMoves{"large_key_moves", Tone::slow, Weight::story,
+                                                      "blocks while migrating a key of {megabytes} MB to {target}"};
+struct MigrationStall {
+  NodeId target = kNoNode;
+  Duration duration = {};  // for which the node did nothing else
+  ORRERY_FIELDS(target, duration, _, _);
+};
+inline constexpr EventOf<MigrationStall> kStalled{"keys_migrated", Tone::slow, Weight::detail,
+                                                  "finishes a blocking migration of keys to {target}"};
+
+struct AgreedFailure {
+  NodeId failed_node = kNoNode;
+  ORRERY_FIELDS(failed_node, _, _, _);
+};
+inline constexpr EventOf<AgreedFailure> kFailureAgreed{"failure_agreed", Tone::failing, Weight::detail,
+                                                       "marks {failed_node} as failed: a majority of masters agree"};
+struct PromotionAsked {
+  NodeId master = kNoNode;
+  std::int64_t epoch = 0;
+  ORRERY_FIELDS(master, epoch, _, _);
+};
+inline constexpr EventOf<PromotionAsked> kPromotionAsked{"promotion_asked", Tone::undecided, Weight::story,
+                                                         "requests votes to replace {master} as master, epoch {epoch}"};
+struct PromotionBarred {
+  NodeId master = kNoNode;
+  bool has_synchronised = false;
+  ORRERY_FIELDS(master, has_synchronised, _, _);
+};
+inline constexpr EventOf<PromotionBarred> kPromotionBarred{
     "promotion_barred", Tone::failing, Weight::story,
-    "cannot replace {peer} as master: {a|it has not synchronised with it since starting|its data is too old}"};
-inline constexpr DomainEvent kWritesPaused{"writes_paused", Tone::paused, Weight::story,
-                                           "pauses writes until {peer} has caught up and taken over"};
-inline constexpr DomainEvent kFailoverTimedOut{"manual_failover_timed_out", Tone::failing, Weight::story,
-                                               "gives up the manual failover with {peer} after 5 s"};
-inline constexpr DomainEvent kDemoted{"demoted_to_replica", Tone::plain, Weight::story,
-                                      "becomes a replica of {peer} without losing a write"};
-// b: the offset up to which it has that master's stream.
-inline constexpr DomainEvent kPromoted{"promoted", Tone::in_charge, Weight::story,
-                                       "is promoted to master in place of {peer}, epoch {a}"};
-inline constexpr DomainEvent kWriteStreamed{"write_streamed", Tone::plain, Weight::detail,
-                                            "streams a write to its replicas at offset {a}"};
-inline constexpr DomainEvent kSlotsClaimed{"slots_claimed", Tone::undecided, Weight::story,
-                                           "claims {a} unserved slot{s}, whose keys may be lost"};
-inline constexpr DomainEvent kWritesLost{"writes_lost", Tone::failing, Weight::story,
-                                         "becomes a replica of {peer} and discards {a} unreplicated write{s}"};
-inline constexpr DomainEvent kCameBack{"came_back_from_disk", Tone::undecided, Weight::story,
-                                       "recovers from disk, and may have lost acknowledged writes"};
-inline constexpr DomainEvent kClusterDown{
-    "cluster_down", Tone::failing, Weight::story,
-    "rejects all requests: a slot has no master, or most masters are unreachable"};
-inline constexpr DomainEvent kClusterUp{"cluster_up", Tone::serving, Weight::story, "serves requests again"};
+    "cannot replace {master} as master: {has_synchronised|it has not synchronised with it since starting|its data is "
+    "too old}"};
+struct FailoverPartner {
+  NodeId partner = kNoNode;  // the other node of a manual failover
+  ORRERY_FIELDS(partner, _, _, _);
+};
+inline constexpr EventOf<FailoverPartner> kWritesPaused{"writes_paused", Tone::paused, Weight::story,
+                                                        "pauses writes until {partner} has caught up and taken over"};
+inline constexpr EventOf<FailoverPartner> kFailoverTimedOut{"manual_failover_timed_out", Tone::failing, Weight::story,
+                                                            "gives up the manual failover with {partner} after 5 s"};
+struct MasterDemoted {
+  NodeId master = kNoNode;  // the new one
+  std::int64_t writes_lost = 0;
+  ORRERY_FIELDS(master, writes_lost, _, _);
+};
+inline constexpr EventOf<MasterDemoted> kDemoted{"demoted_to_replica", Tone::plain, Weight::story,
+                                                 "becomes a replica of {master} without losing a write"};
+struct ReplicaPromoted {
+  NodeId former_master = kNoNode;
+  std::int64_t epoch = 0;
+  std::int64_t offset = 0;  // up to which it has that master's stream
+  ORRERY_FIELDS(former_master, epoch, offset, _);
+};
+inline constexpr EventOf<ReplicaPromoted> kPromoted{"promoted", Tone::in_charge, Weight::story,
+                                                    "is promoted to master in place of {former_master}, epoch {epoch}"};
+struct WriteStreamed {
+  std::int64_t offset = 0;
+  ORRERY_FIELDS(_, offset, _, _);
+};
+inline constexpr EventOf<WriteStreamed> kWriteStreamed{"write_streamed", Tone::plain, Weight::detail,
+                                                       "streams a write to its replicas at offset {offset}"};
+struct SlotsClaimed {
+  std::int64_t claimed = 0;
+  ORRERY_FIELDS(_, claimed, _, _);
+};
+inline constexpr EventOf<SlotsClaimed> kSlotsClaimed{"slots_claimed", Tone::undecided, Weight::story,
+                                                     "claims {claimed} unserved slot{s}, whose keys may be lost"};
+inline constexpr EventOf<MasterDemoted> kWritesLost{
+    "writes_lost", Tone::failing, Weight::story,
+    "becomes a replica of {master} and discards {writes_lost} unreplicated write{s}"};
+inline constexpr EventOf<> kCameBack{"came_back_from_disk", Tone::undecided, Weight::story,
+                                     "recovers from disk, and may have lost acknowledged writes"};
+inline constexpr EventOf<> kClusterDown{"cluster_down", Tone::failing, Weight::story,
+                                        "rejects all requests: a slot has no master, or most masters are unreachable"};
+inline constexpr EventOf<> kClusterUp{"cluster_up", Tone::serving, Weight::story, "serves requests again"};
 
 // Orders, beside those of parts/data/shard_map.h; peer: the shard that they are about, value: the key whose range is to
 // go there, or to be split before it.

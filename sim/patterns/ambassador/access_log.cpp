@@ -8,7 +8,10 @@ void AccessLog::on_end(Context& ctx, const AccessLine& line) {
   const auto end = static_cast<std::size_t>(line.end);
   --active_;
   ++ended_[end];
-  ctx.record(kEnds[end], line.endpoint, line.origin.operation, line.attempts, line.took.nanoseconds());
+  ctx.record(kEnds[end], {.endpoint = line.endpoint,
+                          .operation = line.origin.operation,
+                          .attempts = line.attempts,
+                          .duration = line.took});
 }
 
 void AccessLog::show(Context& ctx) const {

@@ -38,13 +38,13 @@ void AccessLogTotals::read(const Record& record, std::size_t position) {
   } else if (const auto end = end_of(record)) {
     ++totals.logged[*end];
   } else if (record.kind == RecordKind::state && record.name == kActive.id()) {
-    totals.active_shown = record.a;
-    hold(record, position, kActive.text(), record.a, active(totals));
+    totals.active_shown = record.as<records::State>().value;
+    hold(record, position, kActive.text(), totals.active_shown, active(totals));
   } else if (record.kind == RecordKind::state) {
     for (std::size_t way = 0; way < kWaysToEnd; ++way) {
       if (record.name != kCounts[way].id()) continue;
-      totals.shown[way] = record.a;
-      hold(record, position, kCounts[way].text(), record.a, totals.logged[way]);
+      totals.shown[way] = record.as<records::State>().value;
+      hold(record, position, kCounts[way].text(), totals.shown[way], totals.logged[way]);
     }
   }
 }

@@ -261,7 +261,7 @@ void Ambassador::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
 
 void Ambassador::log_arrival(Context& ctx, NodeId from, const ServiceCall& call) {
   log_.on_begin();
-  ctx.record(kAccepted, from, call.origin.operation, 0, index(call.origin.client));
+  ctx.record(kAccepted, {.caller = from, .operation = call.origin.operation, .client = call.origin.client});
 }
 
 void Ambassador::spend_overhead(Context& ctx, std::uint32_t slot) {
@@ -307,8 +307,10 @@ void Ambassador::on_ready(Context& ctx, std::uint32_t slot) {
 // The call may end before Route::call returns.
 void Ambassador::forward(Context& ctx, std::uint32_t slot) {
   const Request& request = requests_[slot];
-  ctx.record(kForwarded, request.from, request.origin.operation, (ctx.clock() - request.arrived).nanoseconds(),
-             index(request.origin.client));
+  ctx.record(kForwarded, {.caller = request.from,
+                          .operation = request.origin.operation,
+                          .delay = ctx.clock() - request.arrived,
+                          .client = request.origin.client});
   route_.call(ctx,
               {request.origin, request.idempotency_key, request.operation, request.size,
                time_until(request.deadline, ctx.clock()), time_until(request.travelling, ctx.clock()), false,
@@ -332,8 +334,11 @@ void Ambassador::pass_pool_results(Context& ctx) {
 
 void Ambassador::on_upstream_end(Context& ctx, const TryEnd& end) {
   if (logs_upstream_ && end.outcome)
-    ctx.record(*end.outcome == AttemptOutcome::ok ? kUpstreamSucceeded : kUpstreamFailed, end.instance, end.operation,
-               static_cast<std::int64_t>(*end.outcome), end.took / Duration::microseconds(1));
+    ctx.record(*end.outcome == AttemptOutcome::ok ? kUpstreamSucceeded : kUpstreamFailed,
+               {.endpoint = end.instance,
+                .operation = end.operation,
+                .outcome = *end.outcome,
+                .duration_us = end.took / Duration::microseconds(1)});
   if (pool_) pool_->cancel(ctx, end.instance, end.address);
 }
 

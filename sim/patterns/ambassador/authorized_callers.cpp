@@ -19,7 +19,7 @@ std::string AuthorizedCallers::claim() const {
 
 void AuthorizedCallers::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
-    if (record.kind == RecordKind::event && record.name == kCertificateIssued.id()) expiries_[record.node] = record.a;
+    if (const auto issued = kCertificateIssued.in(record)) expiries_[record.node] = issued->expiry;
     if (const auto position = proxies_.position(record.node)) read(record, *position);
   }
 }
@@ -28,20 +28,21 @@ void AuthorizedCallers::read(const Record& record, std::size_t position) {
   std::set<NodeId>& authenticated = authenticated_[position];
   if (record.kind == RecordKind::crashed) authenticated.clear();
   if (record.kind != RecordKind::event) return;
-  const auto report = [&](std::string_view action, std::string_view problem) {
-    violate(record, fmt::format("{} {} {}, {}", proxies_.name(position), action, proxies_.name(record.peer), problem));
+  const auto report = [&](std::string_view action, NodeId caller, std::string_view problem) {
+    violate(record, fmt::format("{} {} {}, {}", proxies_.name(position), action, proxies_.name(caller), problem));
   };
   if (record.name == kAccepted.id()) {
     exercise();
-  } else if (record.name == kPeerAuthenticated.id()) {
-    authenticated.insert(record.peer);
-    if (const auto expiry = expiries_.find(record.peer); expiry != expiries_.end() && expiry->second <= record.a)
-      report("accepts the certificate of", "which has expired");
-  } else if (record.name == kForwarded.id()) {
-    if (!authenticated.contains(record.peer))
-      report("forwards a request of", "which has presented no certificate");
-    else if (authorized_ && !authorized_->contains(record.peer))
-      report("forwards a request of", "which is not authorized");
+  } else if (const auto verified = kPeerAuthenticated.in(record)) {
+    authenticated.insert(verified->caller);
+    const auto expiry = expiries_.find(verified->caller);
+    if (expiry != expiries_.end() && expiry->second <= verified->clock)
+      report("accepts the certificate of", verified->caller, "which has expired");
+  } else if (const auto forwarded = kForwarded.in(record)) {
+    if (!authenticated.contains(forwarded->caller))
+      report("forwards a request of", forwarded->caller, "which has presented no certificate");
+    else if (authorized_ && !authorized_->contains(forwarded->caller))
+      report("forwards a request of", forwarded->caller, "which is not authorized");
   }
 }
 

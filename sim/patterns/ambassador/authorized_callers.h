@@ -28,7 +28,7 @@ class AuthorizedCallers final : public Checker {
 
   CheckedNodes proxies_;
   const std::optional<std::set<NodeId>> authorized_;
-  std::map<NodeId, std::int64_t> expiries_;      // of each node's latest certificate, in nanoseconds
+  std::map<NodeId, Instant> expiries_;           // of each node's latest certificate
   std::vector<std::set<NodeId>> authenticated_;  // by proxy
 };
 

@@ -1,7 +1,6 @@
 #include "patterns/ambassador/concurrent_retries.h"
 
 #include <algorithm>
-#include <limits>
 
 #include <fmt/format.h>
 
@@ -30,21 +29,21 @@ void ConcurrentRetries::read(const Record& record, std::size_t position) {
     proxy = Proxy();
   } else if (RequestAges::is_change(record)) {
     proxy.under_way.clear();
-    proxy.has_other_budget = (record.c & kBudgetChanged) != 0;
+    proxy.has_other_budget = (kPoliciesSet.of(record).change & kBudgetChanged) != 0;
   } else if (record.kind != RecordKind::event) {
     return;
-  } else if (record.name == kForwarded.id()) {
-    ++proxy.open[record.a];
+  } else if (const auto forwarded = kForwarded.in(record)) {
+    ++proxy.open[forwarded->operation];
     ++proxy.active;
   } else if (end_of(record)) {
     // One that was never forwarded ends too, and was not active.
-    const auto open = proxy.open.find(record.a);
+    const OperationNumber operation = record.as<ProxyResponse>().operation;
+    const auto open = proxy.open.find(operation);
     if (open == proxy.open.end()) return;
     --proxy.active;
     if (--open->second == 0) proxy.open.erase(open);
-    constexpr std::int64_t kLeast = std::numeric_limits<std::int64_t>::min();
-    const auto first = proxy.under_way.lower_bound({record.a, kLeast});
-    proxy.under_way.erase(first, proxy.under_way.lower_bound({record.a + 1, kLeast}));
+    const auto first = proxy.under_way.lower_bound({operation, NodeId{0}});
+    proxy.under_way.erase(first, proxy.under_way.lower_bound({operation + 1, NodeId{0}}));
   } else if (record.name == kRetryAdmitted.id() && !ages_.may_be_old(record)) {
     admit(record, position);
   }
@@ -52,7 +51,8 @@ void ConcurrentRetries::read(const Record& record, std::size_t position) {
 
 void ConcurrentRetries::admit(const Record& record, std::size_t position) {
   Proxy& proxy = state_[position];
-  proxy.under_way.insert({record.a, record.c});
+  const CallAttempt retry = kRetryAdmitted.of(record);
+  proxy.under_way.insert({retry.operation, retry.client});
   if (proxy.has_other_budget) return;
   exercise();
   const auto of_active =

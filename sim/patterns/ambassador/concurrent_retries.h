@@ -38,9 +38,9 @@ class ConcurrentRetries final : public Checker {
 
  private:
   struct Proxy {
-    std::int64_t active = 0;                                    // requests forwarded and not ended
-    std::map<std::int64_t, std::int64_t> open;                  // those by the number of their operation
-    std::set<std::pair<std::int64_t, std::int64_t>> under_way;  // operation and client
+    std::int64_t active = 0;                                 // requests forwarded and not ended
+    std::map<std::int64_t, std::int64_t> open;               // those by the number of their operation
+    std::set<std::pair<OperationNumber, NodeId>> under_way;  // operation and client
     bool has_other_budget = false;
   };
   void read(const Record& record, std::size_t position);

@@ -133,7 +133,8 @@ void ConnectionPool::on_connect_error(Context& ctx, NodeId endpoint, std::int64_
   const auto fails = [&](const User& user) { return has_shared_queue_ || user.opening == id; };
   for (const User& user : host.pending) {
     if (!fails(user)) continue;
-    if (error == ConnectError::server_full) ctx.record(calls::kTooManyConnections, endpoint, user.operation);
+    if (error == ConnectError::server_full)
+      ctx.record(calls::kTooManyConnections, {.target = endpoint, .operation = user.operation});
     results_.push_back({user.address, failure});
   }
   std::erase_if(host.pending, fails);
@@ -170,9 +171,11 @@ void ConnectionPool::break_busy(Context& ctx, CloseReason reason, const IdleConn
     take_busy(user.address);
     record_closed(ctx, connection, reason);
     if (reason == CloseReason::by_server)
-      ctx.record(kStaleConnection, connection.endpoint, user.operation, connection.is_half_open ? 1 : 0);
+      ctx.record(
+          kStaleConnection,
+          {.endpoint = connection.endpoint, .operation = user.operation, .is_half_open = connection.is_half_open});
     const bool is_reused = connection.requests > 1, grants_attempt = is_reused && grants_attempt_;
-    if (grants_attempt) ctx.record(kAttemptGranted, connection.endpoint, user.operation);
+    if (grants_attempt) ctx.record(kAttemptGranted, {.endpoint = connection.endpoint, .operation = user.operation});
     const Failure failure = ctx.was_refused() && !is_reused ? Failure::connect_failure : Failure::reset;
     const Name event = reason == CloseReason::by_server ? kStaleConnection.name : Name();
     results_.push_back({user.address, failure, grants_attempt, event, connection.is_half_open ? 1 : 0});

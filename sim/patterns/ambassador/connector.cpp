@@ -106,15 +106,15 @@ void Connector::open(Context& ctx, std::int64_t id) {
   if (ctx.limits_connections(opened.endpoint) && hold_connections(ctx, opened.endpoint, id, 1) == 0)
     return fail(ctx, id, ConnectError::server_full);
   abort(ctx, id);
-  ctx.record(kConnectionOpened, opened.endpoint, (ctx.clock() - opened.began).nanoseconds(),
-             static_cast<std::int64_t>(security_));
+  ctx.record(kConnectionOpened,
+             {.endpoint = opened.endpoint, .connect_time = ctx.clock() - opened.began, .security = security_});
   owner_.on_open(ctx, opened.endpoint, id);
 }
 
 void Connector::fail(Context& ctx, std::int64_t id, ConnectError error) {
   const NodeId endpoint = connecting_.at(id).endpoint;
   abort(ctx, id);
-  ctx.record(kConnectFailed, endpoint, 0, static_cast<std::int64_t>(error));
+  ctx.record(kConnectFailed, {.endpoint = endpoint, .error = error});
   owner_.on_connect_error(ctx, endpoint, id, error);
 }
 

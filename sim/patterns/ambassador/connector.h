@@ -41,7 +41,6 @@ class Connector {
   void on_reset(Context& ctx, NodeId peer);
 
  private:
-  enum class Security : std::uint8_t { plain, tls, mutual_tls };
   struct Connecting {
     NodeId endpoint = kNoNode;
     Instant began, until;

@@ -31,18 +31,21 @@ void EligibleEndpoints::read(const Record& record, std::size_t position) {
     proxy.processes_in_panic = 0;
   }
   if (record.name == kAttempted.id() || record.name == kHedged.id()) return send(record, position);
-  if (record.name == kCheckFailed.id()) proxy.down.insert(record.peer);
-  if (record.name == kCheckPassed.id() || record.name == kEndpointAdded.id()) proxy.down.erase(record.peer);
-  if (record.name == kHostEjected.id()) proxy.ejected.insert(record.peer);
-  if (record.name == kHostRestored.id()) proxy.ejected.extract(record.peer);
-  if (record.name == kEndpointAdded.id()) proxy.ejected.erase(record.peer);
-  if (record.name == kEndpointRemoved.id()) proxy.removed.insert(record.peer);
-  if (record.name == kEndpointAdded.id()) proxy.removed.erase(record.peer);
-  if (record.name == kHostListed.id()) proxy.unlisted.erase(record.peer);
-  if (record.name == kHostUnlisted.id()) {
-    proxy.unlisted.insert(record.peer);
-    proxy.down.erase(record.peer);
-    proxy.ejected.erase(record.peer);
+  if (const auto failed = kCheckFailed.in(record)) proxy.down.insert(failed->host);
+  if (const auto passed = kCheckPassed.in(record)) proxy.down.erase(passed->host);
+  if (const auto ejected = kHostEjected.in(record)) proxy.ejected.insert(ejected->host);
+  if (const auto restored = kHostRestored.in(record)) proxy.ejected.extract(restored->host);
+  if (const auto removed = kEndpointRemoved.in(record)) proxy.removed.insert(removed->endpoint);
+  if (const auto added = kEndpointAdded.in(record)) {
+    proxy.down.erase(added->endpoint);
+    proxy.ejected.erase(added->endpoint);
+    proxy.removed.erase(added->endpoint);
+  }
+  if (const auto listed = kHostListed.in(record)) proxy.unlisted.erase(listed->endpoint);
+  if (const auto unlisted = kHostUnlisted.in(record)) {
+    proxy.unlisted.insert(unlisted->endpoint);
+    proxy.down.erase(unlisted->endpoint);
+    proxy.ejected.erase(unlisted->endpoint);
   }
   if (record.name == kPanicBegan.id()) ++proxy.processes_in_panic;
   if (record.name == kPanicEnded.id()) --proxy.processes_in_panic;
@@ -53,16 +56,17 @@ void EligibleEndpoints::send(const Record& record, std::size_t position) {
   const bool uses_all = proxy.down.empty() && proxy.ejected.empty() && proxy.removed.empty() && proxy.unlisted.empty();
   if (uses_all || ages_.may_be_old(record)) return;
   exercise();
+  const auto sent = record.as<CallAttempt>();
   const std::string what =
-      fmt::format("{} sends operation {} to {}", proxies_.name(position), record.a, proxies_.name(record.peer));
-  const bool may_stay = record.b > 1 && (retries_stay_ || proxy.is_reconfigured);
-  if (proxy.removed.contains(record.peer)) {
+      fmt::format("{} sends operation {} to {}", proxies_.name(position), sent.operation, proxies_.name(sent.target));
+  const bool may_stay = sent.attempt > 1 && (retries_stay_ || proxy.is_reconfigured);
+  if (proxy.removed.contains(sent.target)) {
     violate(record, what + ", which was removed");
-  } else if (proxy.unlisted.contains(record.peer)) {
+  } else if (proxy.unlisted.contains(sent.target)) {
     violate(record, what + ", which is not on the endpoint list");
-  } else if (proxy.down.contains(record.peer) && !may_stay && proxy.processes_in_panic == 0) {
+  } else if (proxy.down.contains(sent.target) && !may_stay && proxy.processes_in_panic == 0) {
     violate(record, what + ", which is marked unhealthy, outside panic mode");
-  } else if (proxy.ejected.count(record.peer) >= processes_ && proxy.processes_in_panic == 0) {
+  } else if (proxy.ejected.count(sent.target) >= processes_ && proxy.processes_in_panic == 0) {
     violate(record, what + ", which is ejected, outside panic mode");
   }
 }

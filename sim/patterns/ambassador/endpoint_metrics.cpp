@@ -49,9 +49,14 @@ class EndpointMeasure final : public Measure {
     });
   }
   void on_record(const Record& record) override {
-    if (!is_logged_ || !nodes().contains(record.peer)) return;
-    if (begins_attempt(record.name)) return attempts_.add(record.time);
-    const Duration latency = Duration::microseconds(record.c);
+    if (!is_logged_) return;
+    if (begins_attempt(record.name)) {
+      if (nodes().contains(record.as<calls::CallAttempt>().target)) attempts_.add(record.time);
+      return;
+    }
+    const auto ended = record.as<ambassador::UpstreamEnded>();
+    if (!nodes().contains(ended.endpoint)) return;
+    const Duration latency = Duration::microseconds(ended.duration_us);
     const Instant date = date_of_ending(window(), record, latency);
     if (record.name == ambassador::kUpstreamFailed.id()) failures_.add(date);
     latency_.add(date, latency.nanoseconds());

@@ -19,7 +19,7 @@ void Endpoints::poll_list(Context& ctx) {
     Endpoint& endpoint = *find(node);
     endpoint.is_listed = is_listed;
     endpoint.is_healthy = true;
-    ctx.record(is_listed ? calls::kHostListed : calls::kHostUnlisted, node);
+    ctx.record(is_listed ? calls::kHostListed : calls::kHostUnlisted, {.endpoint = node});
     show(ctx);
     tell_(ctx, endpoint);
   }
@@ -30,7 +30,7 @@ void Endpoints::set_member(Context& ctx, NodeId node, bool is_member) {
   Endpoint* endpoint = find(node);
   if (endpoint == nullptr || endpoint->is_member == is_member) return;
   *endpoint = {.node = node, .is_member = is_member, .weight = endpoint->weight, .is_listed = endpoint->is_listed};
-  ctx.record(is_member ? kEndpointAdded : kEndpointRemoved, node);
+  ctx.record(is_member ? kEndpointAdded : kEndpointRemoved, {.endpoint = node});
   show(ctx);
   tell_(ctx, *endpoint);
 }
@@ -40,7 +40,7 @@ void Endpoints::set_weight(Context& ctx, NodeId node, std::int64_t weight) {
   if (endpoint == nullptr || endpoint->weight == weight) return;
   endpoint->weight = weight;
   if (!endpoint->is_member) return;
-  ctx.record(kEndpointWeightSet, node, weight);
+  ctx.record(kEndpointWeightSet, {.endpoint = node, .weight = weight});
   tell_(ctx, *endpoint);
 }
 
@@ -48,7 +48,7 @@ void Endpoints::set_health(Context& ctx, NodeId node, bool is_healthy) {
   Endpoint* endpoint = find(node);
   if (endpoint == nullptr || !endpoint->is_in_use() || endpoint->is_healthy == is_healthy) return;
   endpoint->is_healthy = is_healthy;
-  ctx.record(is_healthy ? kCheckPassed : kCheckFailed, node);
+  ctx.record(is_healthy ? kCheckPassed : kCheckFailed, {.host = node});
   show(ctx);
   tell_(ctx, *endpoint);
 }

@@ -14,7 +14,7 @@ constexpr Name kIdleTimeout{"idle-timeout"}, kPoolPurge{"pool-purge"};
 }  // namespace
 
 void record_closed(Context& ctx, const PooledConnection& connection, CloseReason reason) {
-  ctx.record(kConnectionClosed, connection.endpoint, 0, static_cast<std::int64_t>(reason));
+  ctx.record(kConnectionClosed, {.endpoint = connection.endpoint, .reason = reason});
   if (ctx.limits_connections(connection.endpoint)) hold_connections(ctx, connection.endpoint, connection.id, 0);
 }
 

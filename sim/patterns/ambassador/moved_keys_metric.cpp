@@ -29,16 +29,18 @@ bool MovedKeysMeasure::reads(RecordKind kind, NameId name) const {
 void MovedKeysMeasure::on_record(const Record& record) {
   if (record.time >= window().end) return;
   if (record.kind == RecordKind::invoked) {
-    keys_[{record.node, record.a}] = record.b;
+    const auto invoked = record.as<records::Invoked>();
+    keys_[{record.node, invoked.operation}] = invoked.key;
     return;
   }
-  if (!nodes().contains(record.node) || record.b != 1) return;
-  const auto known = keys_.find({NodeId{static_cast<std::uint32_t>(record.c)}, record.a});
+  const auto sent = calls::kAttempted.of(record);
+  if (!nodes().contains(record.node) || sent.attempt != 1) return;
+  const auto known = keys_.find({sent.client, sent.operation});
   if (known == keys_.end()) return;
   const CallersKey key{record.node, known->second};
   keys_.erase(known);
   NodeId& latest = endpoints_.try_emplace(key, kNoNode).first->second;
-  choices_.add(record.time, {key, std::exchange(latest, record.peer), record.peer});
+  choices_.add(record.time, {key, std::exchange(latest, sent.next), sent.next});
 }
 
 std::optional<double> MovedKeysMeasure::figure(std::string_view /*metric*/, std::string_view) const {

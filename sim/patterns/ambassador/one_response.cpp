@@ -28,7 +28,7 @@ void OneResponse::on_batch(const RecordBatch& batch) {
     if (const auto position = proxies_.position(record.node)) read_proxy(record, *position);
     if (record.kind != RecordKind::delivered || record.name != kAnswer.id() || !callers_.position(record.node))
       continue;
-    const auto sender = proxies_.position(record.peer);
+    const auto sender = proxies_.position(record.as<records::Delivered>().sender);
     if (!sender) continue;
     exercise();
     Counts& counts = counts_[*sender];

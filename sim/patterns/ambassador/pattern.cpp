@@ -159,7 +159,11 @@ std::vector<Clue> ambassador_clues() {
   using namespace harms;
   return {{ambassador::kConnectFailed, Clue::origin, kStalls,
            "{group} could not connect to {target}, because {b|||its own|the server's} certificate had expired",
-           [](const Record& failure) { return failure.b == 2 || failure.b == 3; }},
+           [](const Record& failure) {
+             using enum ambassador::ConnectError;
+             const auto error = ambassador::kConnectFailed.of(failure).error;
+             return error == client_certificate || error == server_certificate;
+           }},
           {ambassador::kStaleConnection, Clue::refusal, kFailures,
            "{group} reused a connection that {target} had {b|closed as idle|lost in a reboot}"},
           {ambassador::kRequestDenied, Clue::refusal, kFailures,

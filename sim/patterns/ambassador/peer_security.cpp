@@ -132,13 +132,13 @@ void PeerSecurity::rotate(Context& ctx) {
 void PeerSecurity::issue(Context& ctx, bool is_rotation) {
   if (!ttl_) return;
   certificate_.not_after = ctx.clock() + *ttl_;
-  ctx.record(kCertificateIssued, kNoNode, certificate_.not_after.nanoseconds(), is_rotation ? 1 : 0);
+  ctx.record(kCertificateIssued, {.expiry = certificate_.not_after, .is_rotation = is_rotation});
   ctx.reset_timer(expiry_, kCertificateExpiry, *ttl_);
 }
 
 bool PeerSecurity::on_timer(Context& ctx, TimerId timer) {
   if (timer != expiry_) return false;
-  ctx.record(kCertificateExpired, kNoNode);
+  ctx.record(kCertificateExpired);
   return true;
 }
 
@@ -147,7 +147,7 @@ void PeerSecurity::on_handshake(Context& ctx, NodeId caller, const Handshake& ha
   reply.certificate = certificate_;
   if (handshake.certificate && reply.is_accepted) {
     authenticated_.insert(caller);
-    ctx.record(kPeerAuthenticated, caller, ctx.clock().nanoseconds());
+    ctx.record(kPeerAuthenticated, {.caller = caller, .clock = ctx.clock()});
   }
   ctx.send(caller, reply);
 }

@@ -61,7 +61,7 @@ constexpr Metric kOfProxies[] = {
      .form = MetricForm::histogram,
      .help =
          "Time from a request's arrival at an ambassador until it is forwarded, excluding any wait for a connection",
-     .samples = {kForwarded, &Record::b},
+     .samples = sampled<&RequestForwarded::delay>(kForwarded),
      .summary = "p50 p99",
      .caption = {"delay added by the proxy[ ]", Aggregation::trailing, Better::lower}},
     {.name = "connections_opened",
@@ -74,7 +74,7 @@ constexpr Metric kOfProxies[] = {
      .form = MetricForm::histogram,
      .help = "Time that an ambassador took to establish a connection, including the TLS handshake. A bound counts a "
              "failed connection as too slow, unless it is `for successes`",
-     .samples = {kConnectionOpened, &Record::a},
+     .samples = sampled<&ConnectionOpened::connect_time>(kConnectionOpened),
      .caption = {"time to connect[ from ]", Aggregation::so_far, Better::lower},
      .omits_failures = true},
     {.name = "connect_failures",
@@ -111,15 +111,16 @@ class ProxiesMeasure final : public RequestEventMeasure, public RequestSampler {
  private:
   bool reads_event(NameId name) const override { return name == kAttempted.id(); }
   std::optional<Duration> length_of(const Record& event) const override {
-    if (event.name == kForwarded.id()) return Duration::nanoseconds(event.b);
-    return event.name == kConnectionOpened.id() ? std::optional(Duration::nanoseconds(event.a)) : std::nullopt;
+    if (event.name == kForwarded.id()) return kForwarded.of(event).delay;
+    if (event.name == kConnectionOpened.id()) return kConnectionOpened.of(event).connect_time;
+    return std::nullopt;
   }
   bool is_beginning(const Record& event) const override { return event.name == kAccepted.id(); }
   bool is_ending(const Record& event) const override {
     return CountedEvents(kProxyTimedOut, kProxyOverflowed).contains(event.name);
   }
   void on_event(const Record& event) override {
-    if (event.name == kAttempted.id() && event.b > 1) retries_.add(event.time);
+    if (event.name == kAttempted.id() && kAttempted.of(event).attempt > 1) retries_.add(event.time);
   }
 
   Count retries_{window()};

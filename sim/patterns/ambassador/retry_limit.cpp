@@ -29,37 +29,38 @@ void RetryLimit::read(const Record& record, std::size_t position) {
     proxy = {at_start_, {}};
   } else if (record.kind != RecordKind::event) {
     return;
-  } else if (record.name == kPoliciesSet.id()) {
-    if (record.c == 0) return;
-    proxy.attempts_max = record.b;
-  } else if (record.name == kForwarded.id()) {
-    Open& open = proxy.open[record.a];
+  } else if (const auto policies = kPoliciesSet.in(record)) {
+    if (policies->change == 0) return;
+    proxy.attempts_max = policies->max_attempts;
+  } else if (const auto forwarded = kForwarded.in(record)) {
+    Open& open = proxy.open[forwarded->operation];
     ++open.requests;
     open.allowed += proxy.attempts_max;
     open.most = std::max(open.most, proxy.attempts_max);
-  } else if (record.name == kAttemptGranted.id()) {
-    ++proxy.open[record.a].allowed;
-    ++proxy.open[record.a].most;
+  } else if (const auto granted = kAttemptGranted.in(record)) {
+    ++proxy.open[granted->operation].allowed;
+    ++proxy.open[granted->operation].most;
   } else if (record.name == kAttempted.id()) {
     attempt(record, position);
   } else if (end_of(record)) {
-    const auto open = proxy.open.find(record.a);
+    const auto open = proxy.open.find(record.as<ProxyResponse>().operation);
     if (open != proxy.open.end() && --open->second.requests == 0) proxy.open.erase(open);
   }
 }
 
 void RetryLimit::attempt(const Record& record, std::size_t position) {
-  const auto found = state_[position].open.find(record.a);
-  if (record.b > 1) exercise();
+  const Attempted sent = kAttempted.of(record);
+  const auto found = state_[position].open.find(sent.operation);
+  if (sent.attempt > 1) exercise();
   if (found == state_[position].open.end()) {
     violate(record, fmt::format("{} makes an attempt at operation {}, which is not an active request",
-                                proxies_.name(position), record.a));
+                                proxies_.name(position), sent.operation));
     return;
   }
   Open& open = found->second;
-  if (++open.made > open.allowed || record.b > open.most)
+  if (++open.made > open.allowed || sent.attempt > open.most)
     violate(record, fmt::format("{} makes attempt {} at operation {}, but at most {} are allowed",
-                                proxies_.name(position), record.b, record.a, open.most));
+                                proxies_.name(position), sent.attempt, sent.operation, open.most));
 }
 
 }  // namespace orrery

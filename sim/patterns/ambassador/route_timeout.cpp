@@ -25,7 +25,7 @@ void RouteTimeout::on_start(const RunInfo& info) { proxies_.on_start(info); }
 
 void RouteTimeout::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
-    if (record.kind == RecordKind::fault_began && record.a == static_cast<std::int64_t>(kDriftVerb.id()))
+    if (record.kind == RecordKind::fault_began && record.as<records::Fault>().verb == kDriftVerb.id())
       clocks_are_right_ = false;
     if (const auto position = proxies_.position(record.node)) read(record, *position);
   }
@@ -38,17 +38,17 @@ void RouteTimeout::read(const Record& record, std::size_t position) {
   } else if (record.kind == RecordKind::paused) {
     for (auto& [request, opens] : proxy.open)
       for (Open& open : opens) open.timeout = Duration();
-  } else if (record.kind == RecordKind::event && record.name == kPoliciesSet.id() && record.c != 0) {
-    proxy.timeout = Duration::nanoseconds(record.a);
-  } else if (record.kind == RecordKind::event && record.name == kAccepted.id()) {
-    proxy.open[record.a].push_back({record, proxy.timeout});
+  } else if (const auto policies = kPoliciesSet.in(record); policies && policies->change != 0) {
+    proxy.timeout = policies->timeout;
+  } else if (const auto accepted = kAccepted.in(record)) {
+    proxy.open[accepted->operation].push_back({record, proxy.timeout});
   } else if (end_of(record)) {
     end(record, position);
   }
 }
 
 void RouteTimeout::end(const Record& record, std::size_t position) {
-  const auto opens = state_[position].open.find(record.a);
+  const auto opens = state_[position].open.find(record.as<ProxyResponse>().operation);
   if (opens == state_[position].open.end()) return;
   const auto first = std::min_element(opens->second.begin(), opens->second.end(),
                                       [](const Open& one, const Open& other) { return one.due() < other.due(); });
@@ -73,7 +73,8 @@ void RouteTimeout::hold(const Open& open, const Record& end, std::size_t positio
   exercise();
   const Duration took = end.time - open.accepted.time;
   if (took <= open.timeout) return;
-  violate(end, fmt::format("operation {} stays at {} for {}, but the route timeout is {}", end.a,
+  const OperationNumber operation = kAccepted.of(open.accepted).operation;
+  violate(end, fmt::format("operation {} stays at {} for {}, but the route timeout is {}", operation,
                            proxies_.name(position), duration_text(took), duration_text(open.timeout)));
 }
 

@@ -105,9 +105,10 @@ void BreakerWindow::judge(const Record& record, const BreakerFollower::Step& ste
   if (!recounted) return;
   const BreakerFollower::Counts counts = *recounted;
   exercise();
-  const std::int64_t slow = record.c % calls::kEndpointsOwn;
-  require(record.a == counts.calls && record.b == counts.failed && slow == counts.slow, record,
-          "counts " + std::to_string(record.a) + " calls, " + std::to_string(record.b) + " failed and " +
+  const auto stated = record.as<calls::BreakerTransition>();
+  const std::int64_t slow = stated.slow_count();
+  require(stated.calls == counts.calls && stated.failed == counts.failed && slow == counts.slow, record,
+          "counts " + std::to_string(stated.calls) + " calls, " + std::to_string(stated.failed) + " failed and " +
               std::to_string(slow) + " slow, but a recount gives " + std::to_string(counts.calls) + ", " +
               std::to_string(counts.failed) + " and " + std::to_string(counts.slow));
   const bool is_by_rates = breaker.settings->judges_calls || step.what == What::opened;

@@ -55,7 +55,7 @@ BreakerFollower::Breaker* BreakerFollower::on_behalf_of(NodeId node, NodeId call
 }
 
 BreakerFollower::Breaker* BreakerFollower::of_event(const Record& record) {
-  if (record.peer != kNoNode) return on_behalf_of(record.node, record.peer);
+  if (const NodeId target = record.as<OfBreaker>().target; target != kNoNode) return on_behalf_of(record.node, target);
   const auto found = std::find_if(settings_.begin(), settings_.end(),
                                   [](const CheckedBreaker& one) { return one.per == CheckedBreaker::Per::caller; });
   return found == settings_.end() || unknown_.contains(record.node) ? nullptr : &at(record.node, kNoNode, *found);
@@ -79,18 +79,18 @@ BreakerFollower::Step BreakerFollower::look_at(const Record& record) {
   const bool is_further = record.name == kHedged.id() || record.name == kRedirected.id();
   if ((!is_refused && !is_first && !is_further) || ages_.may_be_old(record)) return {};
   if (is_refused) return step(What::refused);
-  Step sent{What::sent, on_behalf_of(record.node, record.peer)};
+  Step sent{What::sent, on_behalf_of(record.node, record.as<CallAttempt>().target)};
   if (sent.breaker == nullptr) return {};
   // A hedge or a redirect is part of an attempt that was let through; only an endpoint's own breaker is asked again.
   const bool is_asked = sent.breaker->settings->lets_attempts &&
                         (is_first || sent.breaker->settings->per == CheckedBreaker::Per::endpoint);
   if (!is_asked) return {};
-  sent.had_waited = is_first && waiting_.contains({record.node, record.c, record.a, record.b});
+  sent.had_waited = is_first && waiting_.contains(attempt_of(record));
   return sent;
 }
 
 void BreakerFollower::apply(const Record& record, const Step& step) {
-  if (record.kind == RecordKind::fault_began && record.a == static_cast<std::int64_t>(kDriftVerb.id()))
+  if (record.kind == RecordKind::fault_began && record.as<records::Fault>().verb == kDriftVerb.id())
     clocks_are_right_ = false;
   if (!nodes_.position(record.node)) return;
   ages_.read(record);
@@ -98,7 +98,8 @@ void BreakerFollower::apply(const Record& record, const Step& step) {
     std::erase_if(breakers_, [&](const auto& one) { return one.first.first == record.node; });
     std::erase_if(waiting_, [&](const auto& one) { return std::get<0>(one) == record.node; });
     unknown_.erase(record.node);
-    if (record.kind == RecordKind::event && (record.c & ambassador::kBreakerChanged) != 0) unknown_.insert(record.node);
+    if (const auto policies = kPoliciesSet.in(record); policies && (policies->change & kBreakerChanged) != 0)
+      unknown_.insert(record.node);
   } else if (record.kind == RecordKind::paused) {
     for (auto& [key, breaker] : breakers_) breaker.was_paused |= key.first == record.node;
   } else if (record.kind == RecordKind::ordered) {
@@ -113,22 +114,26 @@ void BreakerFollower::apply(const Record& record, const Step& step) {
 }
 
 void BreakerFollower::follow(const Record& record) {
-  const Attempt attempt(record.node, record.c, record.a, record.b);
   const bool ends_wait = std::ranges::any_of(kWaitRefusals, [&](Name refusal) { return record.name == refusal.id(); });
   if (ends_wait || record.name == kThrottleRefused.id()) is_rejecting_ = true;
   if (record.name == kGaveUp.id() || record.name == kBreakerReleased.id()) is_rejecting_ = false;
   if (record.name == kQueued.id()) {
-    waiting_.insert(attempt);
+    waiting_.insert(attempt_of(record));
   } else if (record.name == ambassador::kEndpointAdded.id() || record.name == ambassador::kEndpointRemoved.id() ||
              record.name == kHostListed.id() || record.name == kHostUnlisted.id()) {
-    forget_own(record.node, record.peer);
+    forget_own(record.node, record.as<OfEndpoint>().endpoint);
   } else if (record.name == kBreakerHeard.id()) {
     if (Breaker* breaker = of_event(record)) hear(record, *breaker);
   } else if (record.name == kBreakerReleased.id()) {
     if (Breaker* breaker = of_event(record)) ++breaker->permits_returned;
   } else if (ends_wait) {
-    end_wait(attempt);
+    end_wait(attempt_of(record));
   }
+}
+
+BreakerFollower::Attempt BreakerFollower::attempt_of(const Record& record) {
+  const auto attempt = record.as<CallAttempt>();
+  return {record.node, attempt.client, attempt.operation, attempt.attempt};
 }
 
 void BreakerFollower::end_wait(const Attempt& attempt) {
@@ -147,16 +152,17 @@ void BreakerFollower::hear(const Record& record, Breaker& breaker) {
   breaker.was_paused = false;
   if (breaker.state == State::forced_open || breaker.state == State::disabled) return;
   const CheckedBreaker& settings = *breaker.settings;
-  const bool is_slow = settings.judges_calls && record.b > settings.slow_call.nanoseconds();
-  breaker.window.push_back({record.c, record.a != 0, is_slow});
+  const BreakerHeard call = kBreakerHeard.of(record);
+  const std::int64_t now = call.clock.nanoseconds();
+  const bool is_slow = settings.judges_calls && call.duration > settings.slow_call;
+  breaker.window.push_back({now, call.is_error, is_slow});
   // No window looks further back.
   const auto most = static_cast<std::size_t>(std::max(settings.window_calls, settings.half_open_calls));
   if (!settings.window_time && breaker.window.size() > 2 * most)
     breaker.window.erase(breaker.window.begin(), breaker.window.end() - static_cast<std::ptrdiff_t>(most));
   constexpr std::size_t kTidiedAt = 4096;
   if (settings.window_time && breaker.window.size() % kTidiedAt == 0)
-    std::erase_if(breaker.window,
-                  [&](const Heard& one) { return one.at < record.c - settings.window_time->nanoseconds(); });
+    std::erase_if(breaker.window, [&](const Heard& one) { return one.at < now - settings.window_time->nanoseconds(); });
 }
 
 void BreakerFollower::take(const Record& record, const Step& step) {
@@ -165,7 +171,7 @@ void BreakerFollower::take(const Record& record, const Step& step) {
     case What::sent:
       ++breaker.sent;
       if (!step.had_waited) ++breaker.permits_taken;
-      if (step.had_waited) end_wait({record.node, record.c, record.a, record.b});
+      if (step.had_waited) end_wait(attempt_of(record));
       break;
     case What::opened:
     case What::reopened:
@@ -189,8 +195,9 @@ void BreakerFollower::set(Breaker& breaker, State state) {
 }
 
 void BreakerFollower::set_by_order(const Record& record, State state) {
-  if (record.peer == kNoNode) return;
-  const NodeId group = first_of_group_[index(record.peer)];
+  const NodeId subject = record.as<records::Ordered>().subject;
+  if (subject == kNoNode) return;
+  const NodeId group = first_of_group_[index(subject)];
   for (std::uint32_t node = 0; node < first_of_group_.size(); ++node)
     if (first_of_group_[node] == group)
       if (Breaker* breaker = on_behalf_of(record.node, NodeId{node})) set(*breaker, state);
@@ -198,7 +205,7 @@ void BreakerFollower::set_by_order(const Record& record, State state) {
 
 bool BreakerFollower::has_waiting(NodeId node) const {
   constexpr std::int64_t kLeast = std::numeric_limits<std::int64_t>::min();
-  const auto next = waiting_.lower_bound({node, kLeast, kLeast, kLeast});
+  const auto next = waiting_.lower_bound({node, NodeId{0}, kLeast, kLeast});
   return next != waiting_.end() && std::get<0>(*next) == node;
 }
 

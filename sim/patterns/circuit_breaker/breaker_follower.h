@@ -117,7 +117,8 @@ class BreakerFollower {
   std::map<std::pair<NodeId, NodeId>, Breaker> breakers_;
   // Attempts that wait at a gate further in: node, client, operation, attempt. Several may have one number: those of a
   // fan-out, or of requests at a proxy that one operation has made.
-  using Attempt = std::tuple<NodeId, std::int64_t, std::int64_t, std::int64_t>;
+  using Attempt = std::tuple<NodeId, NodeId, std::int64_t, std::int64_t>;
+  static Attempt attempt_of(const Record& record);  // of an event with the fields of a CallAttempt
   void end_wait(const Attempt& attempt);
   std::multiset<Attempt> waiting_;
 };

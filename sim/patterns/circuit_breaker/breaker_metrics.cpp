@@ -82,7 +82,7 @@ void BreakersMeasure::on_record(const Record& record) {
 // What strikes and is over at once, such as an order, leaves nothing in force.
 void BreakersMeasure::on_fault(const Record& record, const FaultVictims& victims) {
   if (record.kind == RecordKind::fault_began) {
-    const FaultVerb* verb = find_general_verb(NameId{static_cast<std::uint32_t>(record.a)});
+    const FaultVerb* verb = find_general_verb(record.as<records::Fault>().verb);
     if (verb != nullptr && verb->lasting)
       faults_[record.name].push_back({victims, verb->name == kIsolateVerb, record.time});
   } else if (auto& strikes = faults_[record.name]; !strikes.empty()) {

@@ -104,17 +104,19 @@ void FollowedCommits::on_start(const RunInfo& info) {
 
 const Commit* FollowedCommits::follow(const Record& record) {
   if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) return nullptr;
-  if (record.name == cqrs::kFedBy.id() && record.a == 0) origins_[index(record.node)].insert(record.peer);
-  if (record.name == cqrs::kRelayBegan.id()) relayed_[index(record.node)] = first_of_group(record.peer);
+  if (const auto fed = cqrs::kFedBy.in(record); fed && !fed->is_broker)
+    origins_[index(record.node)].insert(fed->origin);
+  if (const auto relay = cqrs::kRelayBegan.in(record)) relayed_[index(record.node)] = first_of_group(relay->store);
   return history_.follow(record).kind == CommitHistory::Update::appended ? &all().back() : nullptr;
 }
 
 // Behind a topic, the same version from several stores is taken for the latest of them.
 const Commit* FollowedCommits::find(const Record& arrival) const {
-  const NodeId sender = arrival.peer != kNoNode ? first_of_group(arrival.peer) : kNoNode;
-  const Commit* own = sender != kNoNode ? history_.find(arrival.peer, arrival.b, arrival.c) : nullptr;
+  const auto change = arrival.as<cqrs::Projected>();
+  const NodeId sender = change.source != kNoNode ? first_of_group(change.source) : kNoNode;
+  const Commit* own = sender != kNoNode ? history_.find(change.source, change.key, change.version) : nullptr;
   const Commit* latest = own;
-  for (std::uint32_t at = history_.index_of(arrival.b, arrival.c); at != kNoCommit; at = all()[at].twin) {
+  for (std::uint32_t at = history_.index_of(change.key, change.version); at != kNoCommit; at = all()[at].twin) {
     const Commit& commit = all()[at];
     const NodeId group = first_of_group(commit.store);
     const bool is_source =
@@ -156,7 +158,7 @@ void ProjectionMeasure::on_record(const Record& record) {
   if (record.kind != RecordKind::event) return follow_holes(record);
   if (has_publishers_) follow_messages(record);
   if (!nodes().contains(record.node)) return;
-  if (record.name == cqrs::kFedBy.id() && record.a == 1) has_publishers_ = true;
+  if (const auto fed = cqrs::kFedBy.in(record); fed && fed->is_broker) has_publishers_ = true;
   if (record.name != cqrs::kProjected.id()) return;
   const Commit* change = commits().find(record);
   is_unknown_ = change == nullptr;
@@ -179,15 +181,19 @@ void ProjectionMeasure::on_record(const Record& record) {
 void ProjectionMeasure::follow_holes(const Record& record) {
   const bool is_crash = record.kind == RecordKind::crashed;
   if (nodes().contains(record.node) && (is_crash || record.name == cqrs::kHoles.id()))
-    holes_.try_emplace(record.node, window()).first->second.set(record.time, is_crash ? 0 : record.a);
+    holes_.try_emplace(record.node, window())
+        .first->second.set(record.time, is_crash ? 0 : record.as<records::State>().value);
 }
 
 // `message_done` directly follows the `projected` of the same message.
 void ProjectionMeasure::follow_messages(const Record& record) {
-  const auto operation = static_cast<std::uint64_t>(record.a);
-  if (record.name == pubsub::kMessageStored.id() && !published_.contains(operation))
-    published_.set(operation, record.time);
-  if (record.name != consuming::kMessageDone.id() || !std::exchange(is_unknown_, false)) return;
+  if (const auto stored = pubsub::kMessageStored.in(record)) {
+    const auto operation = static_cast<std::uint64_t>(stored->operation);
+    if (!published_.contains(operation)) published_.set(operation, record.time);
+  }
+  const auto done = consuming::kMessageDone.in(record);
+  if (!done || !std::exchange(is_unknown_, false)) return;
+  const auto operation = static_cast<std::uint64_t>(done->operation);
   if (const Instant* published = published_.find(operation))
     lag_.add(window().date_of_request(*published, record.time), (record.time - *published).nanoseconds());
 }
@@ -243,7 +249,7 @@ std::optional<FigureRange> ProjectionMeasure::range(std::string_view metric, std
 void ProjectionMeasure::follow_behind(const Record& record) {
   const auto back = back_.find(record.node);
   if (back == back_.end()) return;
-  if (record.a > 0) {
+  if (record.as<records::State>().value > 0) {
     back->second.is_behind = true;
   } else if (back->second.is_behind) {
     catch_up_.add(record.time, (record.time - back->second.since).nanoseconds());
@@ -272,15 +278,15 @@ void BacklogMeasure::on_record(const Record& record) {
   };
   const Commit* committed = history_keeper<BacklogMeasure>().committed_;
   if (record.kind != RecordKind::event || (committed != nullptr && is_fence(committed->entity))) return;
-  if (record.name == cqrs::kRelayBegan.id() && nodes().contains(record.node))
-    backlogs_[commits().first_of_group(record.node)].stores.insert(record.peer);
+  if (const auto relay = cqrs::kRelayBegan.in(record); relay && nodes().contains(record.node))
+    backlogs_[commits().first_of_group(record.node)].stores.insert(relay->store);
   std::size_t longest = 0;
   for (auto& [relays, backlog] : backlogs_) {
     if (committed != nullptr && (backlog.stores.contains(committed->store) ||
                                  commits().origins_of(relays).contains(commits().first_of_group(committed->store))))
       backlog.changes.set(key_of(*committed), true);
-    if (record.name == consuming::kMessageDone.id() && commits().first_of_group(record.node) == relays)
-      if (const Commit* relayed = commits().find(record.node, record.a, record.c, record.b))
+    if (const auto done = consuming::kMessageDone.in(record); done && commits().first_of_group(record.node) == relays)
+      if (const Commit* relayed = commits().find(record.node, done->operation, done->key, done->number))
         backlog.changes.take(key_of(*relayed));
     longest = std::max(longest, backlog.changes.size());
   }

@@ -23,7 +23,9 @@ std::vector<NodeId> nodes_in(const SystemGraph::Groups& groups) {
   return nodes;
 }
 
-std::uint64_t change_of(const Record& record) { return CommitHistory::key_of(kNoNode, record.b, record.c); }
+std::uint64_t change_of(const cqrs::Projected& projected) {
+  return CommitHistory::key_of(kNoNode, projected.key, projected.version);
+}
 
 }  // namespace
 
@@ -72,7 +74,7 @@ void EndToEnd::on_batch(const RecordBatch& batch) {
       follow_event(record);
     } else if (record.kind == RecordKind::fault_began || record.kind == RecordKind::crashed) {
       has_fault_struck_ = true;
-    } else if (record.kind == RecordKind::restarted && record.a == 0) {
+    } else if (record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk) {
       if (const auto view = views_.position(record.node)) shown_[*view] = {};
     } else if (clients_.position(record.node)) {
       follow_client(record);
@@ -81,7 +83,7 @@ void EndToEnd::on_batch(const RecordBatch& batch) {
 }
 
 void EndToEnd::follow_client(const Record& record) {
-  const auto operation = static_cast<std::uint64_t>(record.a);
+  const auto operation = static_cast<std::uint64_t>(record.as<records::OfOperation>().operation);
   if (record.kind == RecordKind::ok && writes_.take(operation)) confirmed_.push_back(record);
   if (record.kind != RecordKind::invoked) return;
   for (const Name other : {client_history::kGet, store_operations::kGetMany, store_operations::kCount})
@@ -104,29 +106,31 @@ void EndToEnd::follow_event(const Record& record) {
       violate(record, fmt::format("{} stores operation {} of {} a second time", views_.name(record.node), operation,
                                   views_.name(write->origin.client)));
     stored_.set(operation, change);
-  } else if (record.name == consuming::kMessageDone.id() && relays_.position(record.node)) {
-    const std::uint64_t by_relay = CommitHistory::key_of(record.node, record.c, record.b);
-    if (published_.contains(by_relay) && !has_fault_struck_) twice("publishes", record.c, record.b);
+  } else if (const auto done = consuming::kMessageDone.in(record); done && relays_.position(record.node)) {
+    const std::uint64_t by_relay = CommitHistory::key_of(record.node, done->key, done->number);
+    if (published_.contains(by_relay) && !has_fault_struck_) twice("publishes", done->key, done->number);
     published_.set(by_relay, true);
-    ever_published_.set(CommitHistory::key_of(kNoNode, record.c, record.b), true);
+    ever_published_.set(CommitHistory::key_of(kNoNode, done->key, done->number), true);
   } else if (const auto view = views_.position(record.node)) {
     if (record.name == cqrs::kRebuildEnded.id()) shown_[*view] = {};
     const bool is_new = record.name == cqrs::kProjected.id();
     if (!is_new && record.name != cqrs::kRecovered.id() && record.name != cqrs::kProjectedAnew.id()) return;
-    if (is_new && shown_[*view].contains(change_of(record))) twice("shows", record.b, record.c);
-    if (is_new) shown_[*view].set(change_of(record), true);
-    ever_shown_.set(change_of(record), true);
+    const auto projected = record.as<cqrs::Projected>();
+    if (is_new && shown_[*view].contains(change_of(projected))) twice("shows", projected.key, projected.version);
+    if (is_new) shown_[*view].set(change_of(projected), true);
+    ever_shown_.set(change_of(projected), true);
   }
 }
 
 void EndToEnd::judge(const Record& confirmed, Instant end, bool are_changes_lost) {
-  const std::uint64_t* change = stored_.find(static_cast<std::uint64_t>(confirmed.a));
+  const OperationNumber operation = confirmed.as<records::Completed>().operation;
+  const std::uint64_t* change = stored_.find(static_cast<std::uint64_t>(operation));
   if (change != nullptr && ever_shown_.contains(*change)) return exercise();
   if (end - confirmed.time < kCommitGrace || (change != nullptr && !are_changes_lost)) return;
   exercise();
   const bool is_published = change != nullptr && (relays_.size() == 0 || ever_published_.contains(*change));
   const std::string_view missing = change == nullptr ? "stored" : is_published ? "shown" : "published";
-  violate(confirmed, fmt::format("operation {} of {} was confirmed but never {}", confirmed.a,
+  violate(confirmed, fmt::format("operation {} of {} was confirmed but never {}", operation,
                                  views_.name(confirmed.node), missing));
 }
 
@@ -139,7 +143,8 @@ void EndToEnd::read(const DataReport& report) {
   arrivals_.read(report);
   // A change that was corrupted on its way counts as processed in the ledger, but is not shown.
   const std::int64_t unshown = std::ranges::count_if(confirmed_, [&](const Record& confirmed) {
-    const std::uint64_t* change = stored_.find(static_cast<std::uint64_t>(confirmed.a));
+    const OperationNumber operation = confirmed.as<records::Completed>().operation;
+    const std::uint64_t* change = stored_.find(static_cast<std::uint64_t>(operation));
     return change != nullptr && !ever_shown_.contains(*change);
   });
   const auto account = std::ranges::find(report.accounts, arrivals_.group(), &DataAccount::group);

@@ -62,12 +62,12 @@ void FollowedWork::add_items(const Record& record) {
       items_by_number_.set(CommitHistory::key_of(commit->store, commit->position), items_.size());
     items_by_commit_.push_back(items_.size());
     items_.push_back({commit->time, commit->store, kNoNode, static_cast<std::uint32_t>(commits_.all().size() - 1)});
-  } else if (reads_messages_ && record.kind == RecordKind::event && record.name == pubsub::kMessageStored.id()) {
+  } else if (const auto stored = pubsub::kMessageStored.in(record); stored && reads_messages_) {
     const NodeId broker = commits_.first_of_group(record.node);
-    const std::uint64_t key = CommitHistory::key_of(broker, record.a);
+    const std::uint64_t key = CommitHistory::key_of(broker, stored->operation);
     if (items_by_number_.contains(key)) return;  // a further copy
     items_by_number_.set(key, items_.size());
-    items_.push_back({record.time, record.peer, broker});
+    items_.push_back({record.time, stored->producer, broker});
   }
 }
 
@@ -75,14 +75,14 @@ std::optional<Instant> FollowedWork::on_record(const Record& record) {
   add_items(record);
   if (record.kind != RecordKind::event) return std::nullopt;
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
-  const bool is_given_up = is(consuming::kDeadLettered), is_done = is(consuming::kMessageDone);
-  const bool is_by_source = is_given_up && !readers_by_node_.contains(record.node);
-  const auto found = readers_by_node_.find(is_by_source ? record.peer : record.node);
+  const auto given_up = consuming::kDeadLettered.in(record);
+  const bool is_by_source = given_up && !readers_by_node_.contains(record.node);
+  const auto found = readers_by_node_.find(is_by_source ? given_up->party : record.node);
   if (found == readers_by_node_.end()) return std::nullopt;
   Reader& reader = *found->second;
   if (deployment::changes_vacancy(record.name) && !reader.is_shared)
     reader.begins = is(deployment::kVacant) ? Instant::max() : record.time;
-  if (is(consuming::kMessageBegun)) begun_[record.node] = record.b;
+  if (const auto begun = consuming::kMessageBegun.in(record)) begun_[record.node] = begun->number;
 
   std::optional<Instant> since;
   const auto finish_number = [&](NodeId source, std::int64_t number) {
@@ -94,13 +94,16 @@ std::optional<Instant> FollowedWork::on_record(const Record& record) {
       since = finish(items_by_commit_[static_cast<std::size_t>(commit - commits_.all().data())], reader);
   };
   if (is(kProjected) || is(kRecovered)) finish_commit(commits_.find(record));
-  if (!is_done && !is_given_up) return since;
+  const auto done = consuming::kMessageDone.in(record);
+  if (!done && !given_up) return since;
   if (reader.store != kNoNode) {
-    finish_number(reader.store, is_done ? record.b : record.c);
+    finish_number(reader.store, done ? done->number : given_up->subject);
+  } else if (done) {
+    finish_number(reader.broker, done->operation);
+    if (!reader.is_view) finish_commit(commits_.find(record.node, done->operation, done->key, done->number));
   } else if (!is_by_source) {
-    finish_number(reader.broker, record.a);
-    if (is_given_up || !reader.is_view)
-      finish_commit(commits_.find(record.node, record.a, record.c, is_done ? record.b : begun_[record.node]));
+    finish_number(reader.broker, given_up->operation);
+    finish_commit(commits_.find(record.node, given_up->operation, given_up->subject, begun_[record.node]));
   }
   return since;
 }

@@ -89,7 +89,7 @@ Projector::Projector(Rules rules, std::int32_t number, const GroupSpec& source, 
 
 void Projector::start(Context& ctx) {
   const FeedHoles holes = recover(ctx);
-  if (position() > 0) ctx.record(kResumed, source_, position());
+  if (position() > 0) ctx.record(kResumed, {.source = source_, .position = position()});
   reader_->start(ctx, positions_, holes);
 }
 
@@ -110,8 +110,12 @@ FeedHoles Projector::recover(Context& ctx) {
     const Batch& kept = storage.entry<Batch>(log_, at);
     for (const Entry& entry : kept.entries)
       if (const std::int64_t count = evolve(entry.event); count > 0 && at + 1 == length) {
-        ctx.record(is_served_ ? kRecovered : kProjectedAnew, entry.source, count, entry.event.key, entry.event.version);
-        consuming::record(ctx, consuming::kMessageDone, entry.event, entry.event.version, entry.event.key);
+        ctx.record(is_served_ ? kRecovered : kProjectedAnew,
+                   {.source = entry.source, .changes = count, .key = entry.event.key, .version = entry.event.version});
+        ctx.record(consuming::kMessageDone, {.client = entry.event.origin.client,
+                                             .operation = entry.event.origin.operation,
+                                             .number = entry.event.version,
+                                             .key = entry.event.key});
         journal(ctx).handled(ctx.self(), entry.event, Handling::recognised);
       }
     holes.follow(position_in(positions_, 0), kept.places, kept.clock, kept.wall_clock);
@@ -262,9 +266,13 @@ void Projector::show_batch(Context& ctx) {
     // A later version replaces a value that the view ignores, but not an increment.
     const bool is_dropped = count == 0 && find_event_domain(event.what.id()) != nullptr;
     if (count > 0)
-      ctx.record(is_served_ ? kProjected : kProjectedAnew, source, count, event.key, event.version);
+      ctx.record(is_served_ ? kProjected : kProjectedAnew,
+                 {.source = source, .changes = count, .key = event.key, .version = event.version});
     else if (rules_.records_messages)
-      ctx.record(kSuperseded, event.origin.client, event.origin.operation, event.key, is_dropped ? 1 : 0);
+      ctx.record(kSuperseded, {.client = event.origin.client,
+                               .operation = event.origin.operation,
+                               .key = event.key,
+                               .is_increment = is_dropped});
     const Handling shown = count > 0 && is_served_ ? Handling::processed : Handling::recognised;
     journal(ctx).handled(ctx.self(), event, is_dropped ? Handling::discarded : shown);
     loop_.finish(ctx, applied_slots_[at], Verdict::applied);

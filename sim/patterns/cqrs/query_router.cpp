@@ -109,8 +109,10 @@ void QueryRouter::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd&
   const bool was_copy = (ticket & 1) != 0;
   Request& request = requests_[slot];
   if (was_copy && end.is_conflict()) {
-    ctx.record(kAskedElsewhere, end.answered_by, request.call.origin.operation, end.result.version,
-               index(request.call.origin.client));
+    ctx.record(kAskedElsewhere, {.view = end.answered_by,
+                                 .operation = request.call.origin.operation,
+                                 .view_version = end.result.version,
+                                 .client = request.call.origin.client});
     if (request.copies_left == 0) return ask(ctx, slot, primary_);
     --request.copies_left;
     return ask(ctx, slot, copies_);

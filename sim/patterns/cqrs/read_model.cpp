@@ -267,7 +267,7 @@ void ReadModel::on_order(Context& ctx, const Order& order) {
   ctx.storage().write(kWhich, which_, kWhichSize);
   rebuilt_ = make_projector(which_.served + 1);
   rebuilt_->start(ctx);
-  ctx.record(kRebuildBegan, kNoNode);
+  ctx.record(kRebuildBegan);
   journal(ctx).rebuilds(ctx.self(), false);
 }
 
@@ -280,7 +280,7 @@ void ReadModel::settle(Context& ctx) {
     served_ = std::move(rebuilt_);
     served_->serve(ctx, values());
     ctx.storage().sync();
-    ctx.record(kRebuildEnded, kNoNode, served_->position(), replaced);
+    ctx.record(kRebuildEnded, {.position = served_->position(), .replaced_position = replaced});
     journal(ctx).rebuilds(ctx.self(), true);
   }
   std::erase_if(waiting_, [&](const Waiting& one) {

@@ -148,7 +148,7 @@ void Relay::on_start(Context& ctx) {
   const auto source = source_of_instance(values(), ctx.peers().size(), ctx.position());
   const std::size_t logs = has_independent_instances(*source) ? source->nodes.size() : 1;
   for (const NodeId node : std::span(source->nodes).first(logs))
-    ctx.record(kRelayBegan, node, index(ctx.group(values().word("publishes_to")).front()));
+    ctx.record(kRelayBegan, {.store = node, .topic = ctx.group(values().word("publishes_to")).front()});
   EventPath(values(), ctx.peers().size()).record_origins(ctx);
   Consumer::on_start(ctx);
 }

@@ -33,8 +33,9 @@ void EntityOrder::on_batch(const RecordBatch& batch) {
     const auto view = views_.position(record.node);
     if (!view) continue;
     if (record.kind == RecordKind::restarted) versions_[*view] = {};
-    if (record.kind != RecordKind::event || record.name != kProjected.id()) continue;
-    const std::int64_t entity = record.b, version = record.c;
+    const auto projected = kProjected.in(record);
+    if (!projected) continue;
+    const std::int64_t entity = projected->key, version = projected->version;
     if (version == 0 || commits_.is_merged(entity)) continue;
     exercise();
     const std::int64_t* latest = versions_[*view].find(static_cast<std::uint64_t>(entity));
@@ -48,23 +49,25 @@ void EntityOrder::on_batch(const RecordBatch& batch) {
 void RebuildCaughtUp::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     const auto view = views_.position(record.node);
-    if (!view || record.kind != RecordKind::event || record.name != kRebuildEnded.id()) continue;
+    const auto rebuilt = kRebuildEnded.in(record);
+    if (!view || !rebuilt) continue;
     exercise();
-    if (record.a < record.b)
+    if (rebuilt->position < rebuilt->replaced_position)
       violate(record, fmt::format("{} switches to a rebuilt view at position {}, but the old view was at {}",
-                                  views_.name(*view), record.a, record.b));
+                                  views_.name(*view), rebuilt->position, rebuilt->replaced_position));
   }
 }
 
 void QueriesChangeNothing::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind == RecordKind::invoked && record.name == client_history::kGet.id())
-      queries_.set({record.a, index(record.node)});
-    if (record.kind == RecordKind::ok && queries_.find({record.a, index(record.node)})) exercise();
+      queries_.set({record.as<records::Invoked>().operation, index(record.node)});
+    if (record.kind == RecordKind::ok && queries_.find({record.as<records::Completed>().operation, index(record.node)}))
+      exercise();
     if (record.kind != RecordKind::event || !stores_.position(record.node)) continue;
     Origin origin;
     if (const auto write = reported_write(record)) origin = write->origin;
-    if (record.name == service::kEffectApplied.id()) origin = {NodeId{static_cast<std::uint32_t>(record.c)}, record.a};
+    if (const auto effect = service::kEffectApplied.in(record)) origin = {effect->client, effect->operation};
     if (origin.client != kNoNode && queries_.find({origin.operation, index(origin.client)}))
       violate(record, fmt::format("{} stores a change for operation {}, which is a query", stores_.name(record.node),
                                   origin.operation));
@@ -73,10 +76,10 @@ void QueriesChangeNothing::on_batch(const RecordBatch& batch) {
 
 void ConfirmedIsCheckpointed::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
-    if (record.kind != RecordKind::event || record.name != kReadConfirmed.id() || !relays_.position(record.node))
-      continue;
+    const auto read = kReadConfirmed.in(record);
+    if (!read || !relays_.position(record.node)) continue;
     exercise();
-    const std::int64_t confirmed = record.a, kept = record.b;
+    const std::int64_t confirmed = read->position, kept = read->saved_position;
     if (confirmed > kept)
       violate(record,
               fmt::format("{} allows the log before position {} to be deleted, but would resume from {} after a crash",

@@ -52,11 +52,11 @@ void ViewMatchesSource::on_start(const RunInfo& info) {
 void ViewMatchesSource::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (stores_.position(record.node)) commits_.follow(record);
-    if (may_skip_ && record.kind == RecordKind::event && record.name == pubsub::kMessageStored.id())
-      published_.set(static_cast<std::uint64_t>(record.a), true);
+    if (const auto stored = pubsub::kMessageStored.in(record); stored && may_skip_)
+      published_.set(static_cast<std::uint64_t>(stored->operation), true);
     const auto view = views_.position(record.node);
     if (!view) continue;
-    if (record.kind == RecordKind::restarted && record.a == 0) shown_[*view] = {};
+    if (record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk) shown_[*view] = {};
     if (record.kind != RecordKind::event) continue;
     if (record.name == cqrs::kProjected.id() || record.name == cqrs::kProjectedAnew.id() ||
         record.name == cqrs::kRecovered.id())
@@ -88,17 +88,20 @@ bool ViewMatchesSource::may_forget(const Commit& change) const {
 }
 
 void ViewMatchesSource::apply(std::size_t number, const Record& record) {
-  const std::size_t found = commits_.index_of(record.b, record.c, record.peer);
+  const auto projected = record.as<cqrs::Projected>();
+  const std::size_t found = commits_.index_of(projected.key, projected.version, projected.source);
   const Commit* change = found == kNoCommit ? nullptr : &commits_.commits()[found];
   Commit replayed;
-  if (change == nullptr && commits_.is_forgotten(record.b, record.c)) {
-    replayed = commits_.forgotten().at(record.b);
-    if (record.c < replayed.version) replayed.position = std::min<std::int64_t>(replayed.position, 0);  // a lower bound
-    replayed.version = replayed.ordinal = static_cast<std::uint32_t>(record.c);
+  if (change == nullptr && commits_.is_forgotten(projected.key, projected.version)) {
+    replayed = commits_.forgotten().at(projected.key);
+    if (projected.version < replayed.version)
+      replayed.position = std::min<std::int64_t>(replayed.position, 0);  // a lower bound
+    replayed.version = replayed.ordinal = static_cast<std::uint32_t>(projected.version);
     change = &replayed;
   }
   check_count(number, record, change);
-  if (change == nullptr || (!may_skip_ && (change->store != record.peer || change->position == kNoPosition))) return;
+  if (change == nullptr || (!may_skip_ && (change->store != projected.source || change->position == kNoPosition)))
+    return;
   View& view = shown_[number];
   view.latest = record;
   const std::uint64_t lane = CommitHistory::key_of(change->store, change->entity);
@@ -108,9 +111,8 @@ void ViewMatchesSource::apply(std::size_t number, const Record& record) {
 }
 
 void ViewMatchesSource::check_count(std::size_t number, const Record& record, const Commit* change) {
-  const std::int64_t changes = record.a;
-  const std::int64_t entity = record.b;
-  const std::int64_t version = record.c;
+  const auto projected = record.as<cqrs::Projected>();
+  const std::int64_t changes = projected.changes, entity = projected.key, version = projected.version;
   if (version == 0) {
     exercise();
     if (changes > 1 && is_first_report(number, entity))

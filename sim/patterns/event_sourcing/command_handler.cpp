@@ -148,7 +148,10 @@ void CommandHandler::on_call(Context& ctx, NodeId from, const ServiceCall& call)
     return call_store(ctx, last_, call.operation.what == kRaise ? RaiseFence::name : ImportRows::name);
   if (!names_effects_) {
     command.call.idempotency_key = idempotency_key(call.idempotency_key, last_);
-    ctx.record(kEventIdsGenerated, from, call.origin.operation, command.call.idempotency_key, call.idempotency_key);
+    ctx.record(kEventIdsGenerated, {.caller = from,
+                                    .operation = call.origin.operation,
+                                    .generated_key = command.call.idempotency_key,
+                                    .request_key = call.idempotency_key});
   }
   if (locks_.acquire(ctx, last_, call.operation, call.origin)) begin(ctx, last_);
 }
@@ -159,7 +162,7 @@ void CommandHandler::begin(Context& ctx, std::int64_t number) {
   const AggregateCache::Entry* cached = cache_.find(call.operation.key);
   if (cached == nullptr || cached->state.schema != schema_ || call.operation.what == client_history::kGet)
     return load(ctx, number);
-  ctx.record(kAggregateReused, kNoNode, cached->state.version, 0, call.operation.key);
+  ctx.record(kAggregateReused, {.cached_version = cached->state.version, .stream = call.operation.key});
   command.is_cached = true;
   command.entity = std::make_unique<Aggregate>(domain_, schema_, values_.boolean("upcast"));
   command.entity->restore(cached->state);
@@ -229,12 +232,14 @@ void CommandHandler::on_loaded(Context& ctx, std::int64_t number, const StreamLo
   Command& command = commands_.at(number);
   const std::int64_t key = command.call.operation.key;
   if (loaded.is_fenced) return answer(ctx, number, AnswerStatus::rejected);
-  ctx.record(kAggregateLoaded, store_, static_cast<std::int64_t>(loaded.events.size()),
-             (ctx.clock() - command.asked).nanoseconds(), key);
+  ctx.record(kAggregateLoaded, {.store = store_,
+                                .events = std::ssize(loaded.events),
+                                .duration = ctx.clock() - command.asked,
+                                .stream = key});
   if (loaded.is_buried || !loaded.is_complete) cache_.erase(key);
   if (loaded.is_buried) return answer(ctx, number, AnswerStatus::conflict);
   if (!loaded.is_complete) {
-    ctx.record(kRebuildFailed, store_, 0, 0, key);
+    ctx.record(kRebuildFailed, {.store = store_, .stream = key});
     spans::blame(ctx, command.call.origin, kRebuildFailed);
     return answer(ctx, number, AnswerStatus::failed);
   }
@@ -257,7 +262,8 @@ void CommandHandler::on_decided(Context& ctx, std::int64_t number) {
   command.decision = command.entity->decide(call.operation, call.origin, call.idempotency_key);
   if (command.is_cached && command.decision.events.empty()) return load(ctx, number);
   if (command.decision.is_known)
-    ctx.record(kCommandRecognised, command.from, call.origin.operation, 0, call.operation.key);
+    ctx.record(kCommandRecognised,
+               {.caller = command.from, .operation = call.origin.operation, .stream = call.operation.key});
   if (command.decision.events.empty() && !(command.decision.is_known && waits_for_handlers_))
     return answer(ctx, number, command.decision.result);
   command.is_writing = true;
@@ -277,7 +283,10 @@ void CommandHandler::on_appended(Context& ctx, std::int64_t number, const Events
   }
   cache_.erase(command.call.operation.key);
   if (++command.conflicts > conflicts_max_) return answer(ctx, number, {AnswerStatus::conflict, 0, appended.version});
-  ctx.record(kDecidedAgain, store_, command.call.origin.operation, command.conflicts, command.call.operation.key);
+  ctx.record(kDecidedAgain, {.store = store_,
+                             .operation = command.call.origin.operation,
+                             .conflicts = command.conflicts,
+                             .stream = command.call.operation.key});
   load(ctx, number);
 }
 
@@ -316,8 +325,10 @@ void CommandHandler::answer(Context& ctx, std::int64_t number, Result result, bo
   // A direct client's own history already holds the acknowledgement.
   const bool is_direct = command.from == call.origin.client && call.origin.answered_to != kRedeliverable;
   if (result.status == AnswerStatus::ok && call.operation.what != client_history::kGet && !is_direct)
-    ctx.record(kCommandAcknowledged, command.from, call.origin.operation, call.idempotency_key,
-               index(call.origin.client));
+    ctx.record(kCommandAcknowledged, {.caller = command.from,
+                                      .operation = call.origin.operation,
+                                      .idempotency_key = call.idempotency_key,
+                                      .client = call.origin.client});
   server_.respond(ctx, command.from,
                   {.to = call.from, .result = result, .has_effect = has_effect || command.may_have_effect});
   locks_.release(call.operation);

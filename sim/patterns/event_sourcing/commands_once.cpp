@@ -84,21 +84,23 @@ void CommandsOnce::on_other(const Record& record) {
 }
 
 void CommandsOnce::on_handler(const Record& record) {
-  if (record.kind != RecordKind::event) return;
-  if (record.name == event_sourcing::kEventIdsGenerated.id()) request_keys_[record.b] = record.c;
-  if (record.name != event_sourcing::kCommandAcknowledged.id()) return;
+  if (const auto ids = event_sourcing::kEventIdsGenerated.in(record))
+    request_keys_[ids->generated_key] = ids->request_key;
+  const auto acknowledged = event_sourcing::kCommandAcknowledged.in(record);
+  if (!acknowledged) return;
   exercise();
-  const Operation operation{NodeId{static_cast<std::uint32_t>(record.c)}, record.a};
-  acknowledged_by_handlers_[record.b] = operation;
-  if (effects_.contains(record.b)) return;
+  const Operation operation{acknowledged->client, acknowledged->operation};
+  acknowledged_by_handlers_[acknowledged->idempotency_key] = operation;
+  if (effects_.contains(acknowledged->idempotency_key)) return;
   open_writes_.erase(operation);  // reported once
   violate(record, fmt::format("{} is acknowledged but has no stored event", text(operation)));
 }
 
 void CommandsOnce::on_client(const Record& record, const Client& client) {
-  const Operation operation{record.node, record.a};
+  const Operation operation{record.node, record.as<records::OfOperation>().operation};
   if (record.kind == RecordKind::invoked) {
-    const auto share = static_cast<std::size_t>(KeyShare::group_of(record.b, std::ssize(client.must_store)));
+    const std::int64_t key = record.as<records::Invoked>().key;
+    const auto share = static_cast<std::size_t>(KeyShare::group_of(key, std::ssize(client.must_store)));
     if (record.name != client_history::kGet.id() && client.must_store[share]) open_writes_.insert(operation);
     return;
   }

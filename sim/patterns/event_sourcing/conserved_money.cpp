@@ -82,17 +82,18 @@ std::int64_t ConservedMoney::add(const StoredEvent& event, std::int64_t sign) {
 }
 
 void ConservedMoney::on_handler(const Record& record) {
-  if (record.kind == RecordKind::event && record.name == event_sourcing::kCallsBegun.id()) {
-    causes_[record.node] = {{record.peer, record.a}, record.b, record.c};
+  if (const auto begun = event_sourcing::kCallsBegun.in(record)) {
+    causes_[record.node] = {{begun->client, begun->operation}, begun->digest, begun->value};
   } else if (record.kind == RecordKind::invoked) {
     if (record.name != accounts::kReceive.id() && record.name != accounts::kTakeBack.id()) return;
     const Cause& cause = causes_[record.node];
-    credits_[{record.node, record.a}] = {cause.transfer, record.b, record.c};
+    const auto invoked = record.as<records::Invoked>();
+    credits_[{record.node, invoked.operation}] = {cause.transfer, invoked.key, invoked.value};
     if (parties_.debiting.contains(record.node) && debits_seen_.insert(cause.event).second)
       transfers_[cause.transfer].reported += cause.amount;
   } else if (record.kind == RecordKind::ok && parties_.crediting.contains(record.node)) {
     // An operation that the store recognised as a duplicate does not end as ok.
-    const auto credit = credits_.find({record.node, record.a});
+    const auto credit = credits_.find({record.node, record.as<records::Completed>().operation});
     if (credit == credits_.end()) return;
     Amounts& amounts = transfers_[credit->second.transfer];
     amounts.credited += credit->second.amount;

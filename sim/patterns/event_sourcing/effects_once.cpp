@@ -18,7 +18,7 @@ namespace {
 constexpr Duration kVisibilityDelayMax = Duration::seconds(1);
 
 std::optional<OperationNumber> operation_stored_by(const Record& event) {
-  if (event.name == pubsub::kMessageStored.id()) return event.a;
+  if (const auto stored = pubsub::kMessageStored.in(event)) return stored->operation;
   if (const auto write = reported_write(event); write && write->form != Commit::Form::event)
     return write->origin.operation;
   return {};
@@ -35,8 +35,9 @@ void EffectsOnce::on_batch(const RecordBatch& batch) {
 }
 
 void EffectsOnce::on_source(const Record& event) {
-  if (!first_new_position_ && event.name == kSubscriptionBegan.id() && handlers_.position(event.peer))
-    first_new_position_ = event.a + event.b;
+  if (const auto began = kSubscriptionBegan.in(event);
+      began && !first_new_position_ && handlers_.position(began->handler))
+    first_new_position_ = began->position + began->backlog;
   const auto operation = operation_stored_by(event);
   if (!operation) return;
   if (subscribed_)
@@ -47,17 +48,18 @@ void EffectsOnce::on_source(const Record& event) {
 
 void EffectsOnce::on_handler(const Record& event) {
   if (!subscribed_ && event.name == consuming::kSubscribed.id()) subscribed_ = event.time;
-  if (event.name == consuming::kMessageBegun.id() && event.b < first_new_position_.value_or(0))
+  if (const auto begun = consuming::kMessageBegun.in(event); begun && begun->number < first_new_position_.value_or(0))
     violate(event, fmt::format("{} acts on event {}, which was stored before the handler subscribed",
-                               handlers_.name(event.node), event.b));
-  const bool is_effect = event.name == service::kEffectApplied.id();
-  if (!is_effect && event.name != kCallsBegun.id()) return;
+                               handlers_.name(event.node), begun->number));
+  const auto effect = service::kEffectApplied.in(event);
+  if (!effect && !kCallsBegun.is(event)) return;
   exercise();
-  if (is_effect && !effects_.insert(event.b).second)
+  if (effect && !effects_.insert(effect->idempotency_key).second)
     violate(event, fmt::format("{} repeats the side effect of an event", handlers_.name(event.node)));
-  if (is_old(event.a))
+  const OperationNumber operation = effect ? effect->operation : kCallsBegun.of(event).operation;
+  if (is_old(operation))
     violate(event, fmt::format("{} acts on an event of operation {}, which was stored before the handler subscribed",
-                               handlers_.name(event.node), event.a));
+                               handlers_.name(event.node), operation));
 }
 
 bool EffectsOnce::is_old(OperationNumber operation) const {

@@ -10,6 +10,7 @@
 #include "parts/events/cqrs_events.h"
 #include "parts/events/event_sourcing_events.h"
 #include "parts/kit/node_kind.h"
+#include "patterns/event_sourcing/event_log.h"
 #include "patterns/event_sourcing/sagas.h"
 #include "patterns/event_sourcing/store_orders.h"
 #include "patterns/event_sourcing/subscription_inbox.h"
@@ -136,11 +137,15 @@ void EventHandler::apply(Context& ctx, Slot slot) {
 
 void EventHandler::note_calls(Context& ctx) {
   const StoredEvent& event = taken(slot_).event;
-  ctx.record(kCallsBegun, event.origin.client, event.origin.operation, digest_of(event), event.value);
+  ctx.record(kCallsBegun, {.client = event.origin.client,
+                           .operation = event.origin.operation,
+                           .digest = digest_of(event),
+                           .value = event.value});
 }
 
 void EventHandler::before_call(Context& ctx, const steps::Step& step, Operation& operation) {
-  if (step.number == kSagaCompensation) ctx.record(kCompensated, source_, number(), 0, taken(slot_).event.key);
+  if (step.number == kSagaCompensation)
+    ctx.record(kCompensated, {.source = source_, .number = number(), .stream = taken(slot_).event.key});
   if (step.number < 0) note_calls(ctx);
   Consumer::before_call(ctx, step, operation);
 }

@@ -42,6 +42,9 @@ std::vector<DomainEvent> with_stored_events(std::vector<DomainEvent> own) {
   return own;
 }
 
+// Recording needs only the name and the fields. The domain declares the look and the sentence.
+EventOf<AppendedEvent> recorded_as(Name event) { return {event, Tone::plain, Weight::detail, {}}; }
+
 }  // namespace
 
 const Parameters EventStore::parameters = with_subscriptions({
@@ -98,7 +101,7 @@ void EventStore::on_restart(Context& ctx) {
   }
   Digest past;
   for (std::int64_t position = 0; position < log_.end(); ++position) past.add(digest_of(*log_.at(position)));
-  ctx.record(store::kLogRecovered, kNoNode, log_.end(), past.value());
+  ctx.record(store::kLogRecovered, {.events = log_.end(), .digest = past.value()});
   if (!keeps_history_)
     for (const auto& [key, version] : highest_versions) carry_out(ctx, {key, version + 1});
   for (std::size_t n = disk.first(kCutCell); n < disk.length(kCutCell); ++n)
@@ -209,25 +212,31 @@ void EventStore::on_append(Context& ctx, NodeId from, const AppendEvents& append
   switch (answer.appended.verdict) {
     case EventLog::Verdict::conflict:
     case EventLog::Verdict::mixed:
-      ctx.record(kAppendConflicted, from, append.expected, answer.appended.version, append.key);
+      ctx.record(kAppendConflicted, {.writer = from,
+                                     .expected_version = append.expected,
+                                     .actual_version = answer.appended.version,
+                                     .stream = append.key});
       answer.may_be_repeated = append.expected + 1 < log_.first_version(append.key);
       return ctx.send(from, answer);
     case EventLog::Verdict::repeated:
       answer.is_duplicate =
           log_.at(answer.appended.position)->origin.operation != append.events.front().origin.operation;
-      ctx.record(kAppendRepeated, from, answer.appended.version, 0, append.key);
+      ctx.record(kAppendRepeated, {.writer = from, .last_version = answer.appended.version, .stream = append.key});
       break;
     case EventLog::Verdict::appended: {
       const auto& batch = log_.latest();
       ctx.storage().append_shared(kLogCell, batch, static_cast<Bytes>(batch->size()) * kEventSize);
       disk_.wrote();
       for (const StoredEvent& event : *batch) {
-        ctx.record(event.what, from, event.key, event.version, event.value);
+        ctx.record(recorded_as(event.what),
+                   {.writer = from, .key = event.key, .version = event.version, .value = event.value});
         journal(ctx).applied(ctx.self(), event);
       }
       const StoredEvent& event = batch->front();
-      ctx.record(service::kEffectApplied, from, event.origin.operation, event.effect,
-                 static_cast<std::int64_t>(index(event.origin.client)));
+      ctx.record(service::kEffectApplied, {.caller = from,
+                                           .operation = event.origin.operation,
+                                           .idempotency_key = event.effect,
+                                           .client = event.origin.client});
       ctx.expose(kLogEnd, log_.end());
     }
   }
@@ -358,7 +367,8 @@ void EventStore::on_snapshot(Context& ctx, NodeId from, const KeepSnapshot& keep
   if (newest != nullptr && newest->schema == keep.snapshot->schema && newest->version >= version) return;
   newest = keep.snapshot;
   ctx.storage().append(kSnapshotCell, KeptSnapshot{keep.key, keep.snapshot}, keep.snapshot->part.size);
-  ctx.record(kSnapshotKept, from, keep.key, version, keep.snapshot->digest);
+  ctx.record(kSnapshotKept,
+             {.writer = from, .stream = keep.key, .stream_version = version, .digest = keep.snapshot->digest});
   if (!keeps_history_) drop_before_snapshot(ctx, keep.key);
 }
 
@@ -375,9 +385,9 @@ void EventStore::carry_out(Context& ctx, const Cut& cut) {
   }
   const std::int64_t gone = log_.scavenge(cut.key);
   if (cut.is_buried)
-    ctx.record(kStreamDeleted, kNoNode, cut.key, 0, gone);
+    ctx.record(kStreamDeleted, {.stream = cut.key, .deleted = gone});
   else if (gone > 0)
-    ctx.record(kTruncated, kNoNode, cut.key, log_.first_version(cut.key), gone);
+    ctx.record(kTruncated, {.stream = cut.key, .first_version = log_.first_version(cut.key), .deleted = gone});
 }
 
 void EventStore::show_up_to(Context& ctx, std::int64_t position) {

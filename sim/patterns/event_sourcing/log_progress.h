@@ -9,6 +9,7 @@
 #include "parts/data/accounts.h"
 #include "parts/data/commit_history.h"
 #include "parts/data/orders.h"
+#include "parts/events/consumer_events.h"
 
 namespace orrery::event_sourcing {
 
@@ -42,9 +43,10 @@ class HandledEvents {
 
   // Takes each `message_done` of one subscription. The operation orders the messages that have no number. It also tells
   // two events apart if a store has lost one and reused its position.
-  Order add(const Record& done) {
-    std::set<Identity>& stream = streams_[done.c];
-    const Identity event{done.b, done.a};
+  Order add(const Record& record) {
+    const consuming::MessageDone done = consuming::kMessageDone.of(record);
+    std::set<Identity>& stream = streams_[done.key];
+    const Identity event{done.number, done.operation};
     if (!stream.insert(event).second) return Order::repeated;
     return event < *stream.rbegin() ? Order::late : Order::in_order;
   }

@@ -4,6 +4,7 @@
 
 #include "parts/events/event_sourcing_events.h"
 #include "parts/protocol/digest.h"
+#include "parts/protocol/store_events.h"
 #include "patterns/event_sourcing/event_log.h"
 
 namespace orrery {
@@ -45,7 +46,7 @@ void ImmutableLog::on_store(const Record& record, CommitHistory::Update update) 
   exercise();
   Digest past;
   for (const Commit& kept : history().log(record.node)) past.add(digest_of(kept.event()));
-  if (past.value() != record.b)
+  if (past.value() != record.as<store::StoreRecovered>().digest)
     violate(record, fmt::format("{} recovers events that differ from those it stored", store_name(record)));
 }
 
@@ -55,15 +56,16 @@ void FaithfulSnapshots::on_store(const Record& record, CommitHistory::Update upd
     for (const Commit& kept : history().log(record.node)) fold(kept.event());
   }
   if (update.kind == CommitHistory::Update::appended) fold(history().commits().back().event());
-  if (record.name != kSnapshotKept.id()) return;
+  const auto snapshot = kSnapshotKept.in(record);
+  if (!snapshot) return;
   exercise();
   // Which schema its maker had is not recorded: one of them must give the same.
-  for (const Fold& fold : streams_[record.a])
-    if (record.b <= static_cast<std::int64_t>(fold.digests.size()) &&
-        fold.digests[static_cast<std::size_t>(record.b) - 1] == record.c)
+  for (const Fold& fold : streams_[snapshot->stream])
+    if (snapshot->stream_version <= static_cast<std::int64_t>(fold.digests.size()) &&
+        fold.digests[static_cast<std::size_t>(snapshot->stream_version) - 1] == snapshot->digest)
       return;
-  violate(record, fmt::format("the snapshot of stream {} at version {} differs from a replay of its events", record.a,
-                              record.b));
+  violate(record, fmt::format("the snapshot of stream {} at version {} differs from a replay of its events",
+                              snapshot->stream, snapshot->stream_version));
 }
 
 void FaithfulSnapshots::fold(const StoredEvent& event) {

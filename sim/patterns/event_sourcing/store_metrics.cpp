@@ -87,7 +87,7 @@ constexpr Metric kOfCommandHandlers[] = {
      .form = MetricForm::histogram,
      .help = "Number of events that a command handler replays each time it loads an entity, such as an account. If it "
              "loads a snapshot, only later events count",
-     .samples = {kAggregateLoaded, &Record::a},
+     .samples = sampled<&AggregateLoaded::events>(kAggregateLoaded),
      .summary = "p50 max",
      .caption = {"number of events replayed per load[ by ]", Aggregation::trailing, Better::lower}},
     {.name = "load_time",
@@ -95,7 +95,7 @@ constexpr Metric kOfCommandHandlers[] = {
      .form = MetricForm::histogram,
      .help = "Time that a command handler waits for the event store to return the events of one entity, such as an "
              "account. A load without a response has no sample, so bound the clients' `latency` as well",
-     .samples = {kAggregateLoaded, &Record::b},
+     .samples = sampled<&AggregateLoaded::duration>(kAggregateLoaded),
      .summary = "p50 p99",
      .caption = {"time to load an aggregate", Aggregation::trailing, Better::lower}},
     {.name = "decisions_repeated",
@@ -135,7 +135,7 @@ constexpr Metric kOfEventHandlers[] = {
      .form = MetricForm::histogram,
      .help = "How far event handlers lag behind the event store: the number of newer events already stored when an "
              "event is delivered. One sample per attempt",
-     .samples = {consuming::kMessageBegun, &Record::c},
+     .samples = sampled<&consuming::MessageBegun::behind>(consuming::kMessageBegun),
      .summary = "p50 max",
      .caption = {"backlog of events[ for ]", Aggregation::trailing, Better::lower}},
     {.name = "compensations",
@@ -152,7 +152,7 @@ class CommandsMeasure final : public RequestEventMeasure {
 
  private:
   std::optional<Duration> length_of(const Record& event) const override {
-    return event.name == kAggregateLoaded.id() ? std::optional(Duration::nanoseconds(event.b)) : std::nullopt;
+    return event.name == kAggregateLoaded.id() ? std::optional(kAggregateLoaded.of(event).duration) : std::nullopt;
   }
 };
 
@@ -179,7 +179,7 @@ void StoreMeasure::on_event(const Record& event) {
     sagas_ = {};
     for (const Commit& commit : history_.commits()) sagas_.add(commit);
   }
-  if (event.name == kEventsMissed.id()) missed_.add(event.time, event.a);
+  if (const auto missed = kEventsMissed.in(event)) missed_.add(event.time, missed->events);
 }
 
 std::optional<double> StoreMeasure::figure(std::string_view metric, std::string_view statistic) const {

@@ -88,7 +88,7 @@ void Subscription::on_subscribe(Context& ctx, NodeId from, const Subscribe& subs
     // Otherwise a restart before the first checkpoint would start at the new end of the log, and skip events.
     if (kept == nullptr && subscribe.begins_now) write(ctx);
     if (subscribe.begins_now) journal(ctx).subscribed(group_, 0);
-    ctx.record(kSubscriptionBegan, from, next_, end - next_);
+    ctx.record(kSubscriptionBegan, {.handler = from, .position = next_, .backlog = end - next_});
   }
   if (subscribe.is_first) leave(ctx, from);
   handlers_[from] = {ctx.clock() + rules_.keep_alive};
@@ -106,9 +106,9 @@ void Subscription::on_answer(Context& ctx, NodeId from, const EventAnswered& ans
           : delivery_.refuse(answer.receipt, kRefusals[static_cast<std::size_t>(answer.verdict)], ctx.clock());
   if (fate == Delivery::Fate::late) {
     if (!rules_.obeys_late_answers || answer.verdict != Verdict::park)
-      return ctx.record(kAnswerLate, from, answer.position);
+      return ctx.record(kAnswerLate, {.handler = from, .position = answer.position});
   } else if (fate == Delivery::Fate::again) {
-    return ctx.record(kEventRetried, from, answer.position, answer.attempt + 1);
+    return ctx.record(kEventRetried, {.handler = from, .position = answer.position, .attempt = answer.attempt + 1});
   } else if (fate == Delivery::Fate::done) {
     return;
   }
@@ -137,7 +137,7 @@ void Subscription::go_on(Context& ctx, const EventLog& log, std::int64_t end) {
     const NodeId to{static_cast<std::uint32_t>(handout->consumer)};
     ctx.send(to, EventHandedOut{handout->receipt, handout->position, handout->attempt, end, *event});
   }
-  if (missed > 0) ctx.record(kEventsMissed, group_, missed);
+  if (missed > 0) ctx.record(kEventsMissed, {.handler = group_, .events = missed});
   Instant due = delivery_.due();
   if (awaits_answers())
     for (const auto& [handler, keep_alive] : handlers_) due = std::min(due, keep_alive.due);
@@ -193,7 +193,7 @@ void Subscription::tell(Context& ctx, const Delivery::Unanswered& unanswered) {
   if (unanswered.fate == Delivery::Fate::parked)
     park(ctx, handler, {handout.position, handout.key}, handout.attempt);
   else
-    ctx.record(kEventRetried, handler, handout.position, handout.attempt + 1);
+    ctx.record(kEventRetried, {.handler = handler, .position = handout.position, .attempt = handout.attempt + 1});
 }
 
 void Subscription::park(Context& ctx, NodeId handler, Parked event, std::int64_t attempts) {
@@ -216,7 +216,10 @@ void Subscription::park_behind(Context& ctx, Parked event) {
 
 void Subscription::note_parked(Context& ctx, NodeId handler, std::int64_t position, std::int64_t attempts) const {
   const StoredEvent* event = log_ != nullptr ? log_->at(position) : nullptr;
-  ctx.record(consuming::kDeadLettered, handler, event != nullptr ? event->origin.operation : 0, attempts, position);
+  ctx.record(consuming::kDeadLettered, {.party = handler,
+                                        .operation = event != nullptr ? event->origin.operation : 0,
+                                        .attempts = attempts,
+                                        .subject = position});
 }
 
 void Subscription::write(Context& ctx) {

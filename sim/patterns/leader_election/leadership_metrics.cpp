@@ -80,15 +80,16 @@ double LeadershipMeasure::length_of(const Periods& ended, bool counts_current) c
 }
 
 void LeadershipMeasure::on_event(const Record& record) {
-  if (record.name == kBecameLeader.id()) latest_win_ = std::max(latest_win_, record.a);
+  if (record.name == kBecameLeader.id()) latest_win_ = std::max(latest_win_, kBecameLeader.of(record).term);
   constexpr CountedEvents kCandidacies{kCampaignStarted, kElectionCalled, kCandidateQueued, kTakeoverStarted};
   if (kCandidacies.contains(record.name)) campaigns_.add(record.time);
   if (record.name != kCampaignStarted.id()) return;
-  if (record.a == latest_campaign_) ++candidates_;
-  if (record.a <= latest_campaign_) return;
+  const std::int64_t term = kCampaignStarted.of(record).term;
+  if (term == latest_campaign_) ++candidates_;
+  if (term <= latest_campaign_) return;
   const bool earlier_vote_was_split = candidates_ > 1 && latest_win_ < latest_campaign_;
   if (earlier_vote_was_split) split_votes_.add(record.time);
-  latest_campaign_ = record.a;
+  latest_campaign_ = term;
   candidates_ = 1;
 }
 

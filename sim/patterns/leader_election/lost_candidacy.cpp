@@ -38,13 +38,14 @@ std::optional<LostCandidacy::Told> LostCandidacy::settle() {
 
 bool LostCandidacy::follow(const Record& record, const RecentRecords& recent) {
   std::int64_t& term = terms_[index(record.node)];
-  if (record.name == kTerm.id()) term = record.a;
+  const auto state = record.as<records::State>();
+  if (record.name == kTerm.id()) term = state.value;
   // Only Raft has terms.
-  if (term == 0 || record.name != kRoleField.id() || !is(record.b, kCandidate) || !is(record.a, kFollower))
+  if (term == 0 || record.name != kRoleField.id() || !is(state.previous, kCandidate) || !is(state.value, kFollower))
     return false;
   const Record* origin = recent.origin(record);
   const bool is_message = origin != nullptr && origin->kind == RecordKind::delivered;
-  lost_ = Lost{record, is_message ? origin->peer : kNoNode, term};
+  lost_ = Lost{record, is_message ? origin->as<records::Delivered>().sender : kNoNode, term};
   return true;
 }
 

@@ -179,10 +179,15 @@ std::vector<Clue> leader_election_clues() {
            "{node} kept leading after its lease[ ({=election.renew_deadline})]"},
           {election::kLeaseEnded, Clue::failure, kStalls | kWrong,
            "{peer} held its lease until it expired at {time}[ ({>election.lease_duration})]",
-           [](const Record& ended) { return ended.b == 1 && ended.peer != kNoNode; }},
+           [](const Record& record) {
+             const auto ended = election::kLeaseEnded.of(record);
+             return ended.has_expired && ended.owner != kNoNode;
+           }},
           {election::kLeadershipLost, Clue::failure, kStalls,
            "{node} {b|could not renew its lease|outlived its lease|was fenced off}",
-           [](const Record& lost) { return lost.b <= 2; }},
+           [](const Record& lost) {
+             return election::kLeadershipLost.of(lost).reason <= election::StepDownReason::fenced;
+           }},
           {election::kLeadershipAcquired, Clue::recovery, kStalls, "{node} acquired the lease at {time}[ ({timeout})]"},
           {election::kBecameLeader, Clue::recovery, kStalls, "{node} was elected leader at {time}"}};
 }

@@ -23,7 +23,7 @@ void SingleLeader::on_batch(const RecordBatch& batch) {
 
 void SingleLeader::take(const Record& record, std::size_t node) {
   if (record.kind == RecordKind::state && record.name == kRoleField.id())
-    believes_[node] = record.a == election::kLeader.value();
+    believes_[node] = record.as<records::State>().value == election::kLeader.value();
   else if (record.kind == RecordKind::crashed)
     believes_[node] = false;
   else if (record.kind != RecordKind::paused && record.kind != RecordKind::resumed)

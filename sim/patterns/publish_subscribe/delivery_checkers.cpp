@@ -16,7 +16,9 @@ using namespace pubsub;
 
 namespace {
 
-bool has_new_disk(const Record& record) { return record.kind == RecordKind::restarted && record.a == 0; }
+bool has_new_disk(const Record& record) {
+  return record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk;
+}
 
 }  // namespace
 
@@ -52,8 +54,7 @@ void DeliveryPromise::on_start(const RunInfo& info) {
 void DeliveryPromise::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     account_.on_record(record);
-    if (promise_ != Promise::at_most_once && record.kind == RecordKind::event && record.name == kPartitionTaken.id() &&
-        consumers_.position(record.node))
+    if (promise_ != Promise::at_most_once && kPartitionTaken.is(record) && consumers_.position(record.node))
       on_taken(record);
     if (promise_ == Promise::at_least_once) continue;
     for (const DeliveryAccount::Done& done : account_.done()) {
@@ -67,7 +68,7 @@ void DeliveryPromise::on_batch(const RecordBatch& batch) {
 
 void DeliveryPromise::on_taken(const Record& taken) {
   if (promise_ == Promise::at_least_once) exercise();
-  const auto partition = static_cast<std::int32_t>(taken.a);
+  const std::int32_t partition = kPartitionTaken.of(taken).partition;
   const DeliveryAccount::Passed passed = account_.passed(taken, checked_[partition]);
   checked_[partition] = passed.up_to;
   for (const DeliveryAccount::Message* message : passed.left_out)
@@ -91,12 +92,12 @@ void PartitionOrder::on_batch(const RecordBatch& batch) {
         }
     is_disk_lost_ = is_disk_lost_ || (has_new_disk(record) && !consumers_.position(record.node));
     if (record.kind != RecordKind::event || !consumers_.position(record.node)) continue;
-    if (record.name == consuming::kMessageBegun.id()) on_begun(record);
-    if (record.name == kOffsetReset.id()) partitions_[static_cast<std::int32_t>(record.a)].begun.clear();
-    if (record.name != kPartitionTaken.id()) continue;
-    const auto number = static_cast<std::int32_t>(record.a);
-    Partition& partition = partitions_[number];
-    partition.log = &logs_.log(record.peer, number);
+    if (consuming::kMessageBegun.is(record)) on_begun(record);
+    if (const auto reset = kOffsetReset.in(record)) partitions_[reset->partition].begun.clear();
+    const auto taken = kPartitionTaken.in(record);
+    if (!taken) continue;
+    Partition& partition = partitions_[taken->partition];
+    partition.log = &logs_.log(taken->coordinator, taken->partition);
     partition.owner = record.node;
     // Until now the owner may have read on from its position in the old log.
     forget_reused(partition);
@@ -111,11 +112,13 @@ void PartitionOrder::forget_reused(Partition& partition) {
 }
 
 void PartitionOrder::on_begun(const Record& record) {
-  Partition& partition = partitions_[partition_in(record.b)];
+  const auto message = consuming::kMessageBegun.of(record);
+  const LogPlace place = LogPlace::of(message.number);
+  Partition& partition = partitions_[place.partition];
   if (is_disk_lost_ && partition.owner != record.node) return;
   // It was fetched before the log was truncated.
-  if (partition.log != nullptr && logs_.message_at(*partition.log, offset_in(record.b), record.a) == nullptr) return;
-  const auto offset = static_cast<std::size_t>(offset_in(record.b));
+  if (partition.log != nullptr && logs_.message_at(*partition.log, place.offset, message.operation) == nullptr) return;
+  const auto offset = static_cast<std::size_t>(place.offset);
   const bool is_late = offset < partition.begun.size();
   if (is_late && partition.begun[offset]) return;
   if (!is_late) partition.begun.resize(offset + 1);
@@ -123,77 +126,84 @@ void PartitionOrder::on_begun(const Record& record) {
   exercise();
   if (is_late && (partition.owner == kNoNode || partition.owner == record.node))
     violate(record, fmt::format("{} starts message {} of partition {} after its group started a later one",
-                                consumers_.name(record.node), record.a, partition_in(record.b)));
+                                consumers_.name(record.node), message.operation, place.partition));
 }
 
 void OneOwner::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     is_disk_lost_ = is_disk_lost_ || (has_new_disk(record) && !consumers_.position(record.node));
     if (record.kind != RecordKind::event) continue;
-    if (record.name == kPartitionTaken.id() && consumers_.position(record.node)) take(record);
-    if (record.name == kCoordinates.id()) generations_.erase(record.node);
+    if (kPartitionTaken.is(record) && consumers_.position(record.node)) take(record);
+    if (kCoordinates.is(record)) generations_.erase(record.node);
     if (!consumers_.position(record.peer)) continue;
-    if (record.name == kRebalanceEnded.id()) {
-      generations_[record.node] = record.a;
-      if (is_disk_lost_) owners_.erase(owners_.lower_bound({record.a, 0}), owners_.end());
+    if (const auto ended = kRebalanceEnded.in(record)) {
+      generations_[record.node] = ended->generation;
+      if (is_disk_lost_) owners_.erase(owners_.lower_bound({ended->generation, 0}), owners_.end());
     }
-    if (record.name == kOffsetCommitted.id()) commit(record);
+    if (kOffsetCommitted.is(record)) commit(record);
   }
 }
 
 void OneOwner::take(const Record& taken) {
   exercise();
-  const NodeId owner = owners_.try_emplace({taken.b, taken.a}, taken.node).first->second;
+  const PartitionTaken assigned = kPartitionTaken.of(taken);
+  const NodeId owner = owners_.try_emplace({assigned.generation, assigned.partition}, taken.node).first->second;
   if (owner != taken.node)
     violate(taken, fmt::format("{} takes partition {} in generation {}, but {} already owns it",
-                               consumers_.name(taken.node), taken.a, taken.b, consumers_.name(owner)));
+                               consumers_.name(taken.node), assigned.partition, assigned.generation,
+                               consumers_.name(owner)));
 }
 
 void OneOwner::commit(const Record& committed) {
+  const OffsetCommitted offset = kOffsetCommitted.of(committed);
   // A new coordinator continues the generation in its log, which its first commit reveals.
-  const std::int64_t generation = generations_.try_emplace(committed.node, committed.a).first->second;
-  if (committed.a != generation)
+  const std::int64_t generation = generations_.try_emplace(committed.node, offset.generation).first->second;
+  if (offset.generation != generation)
     violate(committed, fmt::format("{} commits an offset from generation {} in generation {}",
-                                   consumers_.name(committed.peer), committed.a, generation));
+                                   consumers_.name(offset.member), offset.generation, generation));
 }
 
 void CommittedReads::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event) continue;
-    if (record.name == consuming::kMessageBegun.id() && consumers_.position(record.node)) on_begun(record);
+    if (consuming::kMessageBegun.is(record) && consumers_.position(record.node)) on_begun(record);
     if (!brokers_.position(record.node) || leaders_.is_outdated(record)) continue;
-    if (record.name == kMessageStored.id()) stored_[record.b] = {record.peer, record.a};
-    if (record.name == kTransactionReached.id()) partitions_[record.a].push_back({record.peer, offset_in(record.b)});
-    if (record.name == kTransactionMarked.id())
-      for (Transaction& one : partitions_[record.a])
-        if (one.producer == record.peer && one.marker == kOpen) {
-          one.marker = offset_in(record.b);
-          one.is_committed = record.c == 1;
+    if (const auto stored = kMessageStored.in(record))
+      stored_[stored->place.number()] = {stored->producer, stored->operation};
+    if (const auto reached = kTransactionReached.in(record))
+      partitions_[reached->partition].push_back({reached->producer, reached->place.offset});
+    if (const auto marked = kTransactionMarked.in(record))
+      for (Transaction& one : partitions_[marked->partition])
+        if (one.producer == marked->producer && one.marker == kOpen) {
+          one.marker = marked->place.offset;
+          one.is_committed = marked->is_committed;
         }
     // A new leader may lack the end of the log.
-    if (record.name == kPartitionLed.id()) {
+    if (const auto led = kPartitionLed.in(record)) {
       std::erase_if(stored_, [&](const auto& one) {
-        return partition_in(one.first) == record.a && offset_in(one.first) >= record.c;
+        const LogPlace place = LogPlace::of(one.first);
+        return place.partition == led->partition && place.offset >= led->log_end;
       });
-      std::vector<Transaction>& known = partitions_[record.a];
-      std::erase_if(known, [&](const Transaction& one) { return one.first >= record.c; });
+      std::vector<Transaction>& known = partitions_[led->partition];
+      std::erase_if(known, [&](const Transaction& one) { return one.first >= led->log_end; });
       for (Transaction& one : known)
-        if (one.marker >= record.c) one.marker = kOpen;
+        if (one.marker >= led->log_end) one.marker = kOpen;
     }
   }
 }
 
 void CommittedReads::on_begun(const Record& begun) {
-  const std::int64_t offset = offset_in(begun.b);
-  const auto [publisher, operation] = stored_[begun.b];
+  const auto message = consuming::kMessageBegun.of(begun);
+  const auto [partition, offset] = LogPlace::of(message.number);
+  const auto [publisher, operation] = stored_[message.number];
   // It was fetched before the log was truncated.
-  if (operation != begun.a) return;
-  for (const Transaction& one : partitions_[partition_in(begun.b)]) {
+  if (operation != message.operation) return;
+  for (const Transaction& one : partitions_[partition]) {
     if (one.producer != publisher || offset < one.first || one.marker < offset) continue;
     exercise();
     if (one.marker == kOpen || !one.is_committed)
-      violate(begun, fmt::format("{} processes message {}, whose transaction {}", consumers_.name(begun.node), begun.a,
-                                 one.marker == kOpen ? "is open" : "was aborted"));
+      violate(begun, fmt::format("{} processes message {}, whose transaction {}", consumers_.name(begun.node),
+                                 operation, one.marker == kOpen ? "is open" : "was aborted"));
   }
 }
 
@@ -229,14 +239,15 @@ void DeliveryLimits::detach(std::size_t subscriber) {
 }
 
 void DeliveryLimits::on_event(const Record& event, std::size_t subscriber) {
-  if (event.name == kSought.id()) return forget(State::confirmed);
-  if (event.name == kLeasesDetached.id()) return detach(subscriber);
-  const bool ends_lease = event.name == kAcknowledged.id() || event.name == kMessageRequeued.id();
-  if (!ends_lease && event.name != kMessageDelivered.id() && event.name != kAcknowledgementKept.id()) return;
-  const std::size_t subscription = has_own_ ? subscriber : 0, offset = static_cast<std::size_t>(event.c);
+  if (kSought.is(event)) return forget(State::confirmed);
+  if (kLeasesDetached.is(event)) return detach(subscriber);
+  const bool ends_lease = kAcknowledged.is(event) || kMessageRequeued.is(event);
+  if (!ends_lease && !kMessageDelivered.is(event) && !kAcknowledgementKept.is(event)) return;
+  const std::size_t subscription = has_own_ ? subscriber : 0;
+  const auto offset = static_cast<std::size_t>(event.as<TopicMessage>().offset);
   std::vector<State>& states = states_[subscription];
   if (offset >= states.size()) states.resize(offset + 1);
-  if (event.name == kMessageDelivered.id()) {
+  if (kMessageDelivered.is(event)) {
     hand_out(event, subscriber, std::exchange(states[offset], State::out));
     leases_[{subscription, offset}] = {subscriber};
   } else if (!ends_lease) {
@@ -244,14 +255,15 @@ void DeliveryLimits::on_event(const Record& event, std::size_t subscriber) {
   } else if (states[offset] == State::out) {
     const Lease lease = leases_.extract({subscription, offset}).mapped();
     if (!lease.is_detached) --outstanding_[lease.holder];
-    states[offset] = event.name == kAcknowledged.id() ? State::acknowledged : State::free;
+    states[offset] = kAcknowledged.is(event) ? State::acknowledged : State::free;
   }
 }
 
 void DeliveryLimits::hand_out(const Record& handed_out, std::size_t subscriber, State state) {
   exercise();
   if (state != State::free)
-    violate(handed_out, fmt::format("{} is sent message {}, which {}", subscribers_.name(subscriber), handed_out.a,
+    violate(handed_out, fmt::format("{} is sent message {}, which {}", subscribers_.name(subscriber),
+                                    kMessageDelivered.of(handed_out).operation,
                                     state == State::out ? "is still outstanding" : "was acknowledged"));
   if (outstanding_max_ > 0 && ++outstanding_[subscriber] > outstanding_max_)
     violate(handed_out, fmt::format("{} has {} unacknowledged messages, but its flow control limit is {}",
@@ -265,17 +277,18 @@ void NoSkippedMessages::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.node != topic_) continue;
     if (has_new_disk(record)) subscriptions_.clear();
-    if (record.kind == RecordKind::crashed) on_crash(record.b > 0);
+    if (record.kind == RecordKind::crashed) on_crash(record.as<records::Crashed>().writes_lost > 0);
     const auto subscriber = record.kind == RecordKind::event ? subscribers_.position(record.peer) : std::nullopt;
     if (!subscriber) continue;
     Subscription& subscription = subscriptions_[has_own_ ? *subscriber : 0];
-    if (record.name == kExpired.id() || record.name == kMessageFiltered.id()) subscription.excused.set({record.c});
-    if (record.name == kSought.id()) {
-      subscription.deleted_to = record.c == 0 ? 0 : subscription.reached;
+    if (kExpired.is(record) || kMessageFiltered.is(record))
+      subscription.excused.set({record.as<TopicMessage>().offset});
+    if (const auto sought = kSought.in(record)) {
+      subscription.deleted_to = sought->deleted == 0 ? 0 : subscription.reached;
       subscription.has_sought = true;
       subscription.next.reset();
     }
-    if (record.name == kMessageDelivered.id()) hand_out(record, subscription);
+    if (kMessageDelivered.is(record)) hand_out(record, subscription);
   }
 }
 
@@ -289,13 +302,14 @@ void NoSkippedMessages::on_crash(bool has_lost_writes) {
 }
 
 void NoSkippedMessages::hand_out(const Record& handed_out, Subscription& subscription) {
-  const std::int64_t offset = handed_out.c, next = subscription.next.value_or(offset);
+  const DeliveryAttempt delivery = kMessageDelivered.of(handed_out);
+  const std::int64_t offset = delivery.offset, next = subscription.next.value_or(offset);
   if (offset < std::max(next, subscription.deleted_to)) return;
   exercise();
   for (std::int64_t passed = next; passed < offset; ++passed)
     if (!subscription.excused.find({passed}))
       violate(handed_out, fmt::format("message {} at offset {} is delivered to {}, but offset {} was skipped",
-                                      handed_out.a, offset, subscribers_.name(handed_out.peer), passed));
+                                      delivery.operation, offset, subscribers_.name(delivery.subscriber), passed));
   subscription.next = offset + 1;
   subscription.reached = std::max(subscription.reached, offset + 1);
 }
@@ -314,22 +328,22 @@ void KeyOrder::on_batch(const RecordBatch& batch) {
 }
 
 void KeyOrder::on_event(const Record& event, Subscription& subscription) {
-  const bool is_put_aside = event.name == consuming::kDeadLettered.id();
+  const bool is_put_aside = consuming::kDeadLettered.is(event);
   if (const auto failed = std::exchange(subscription.failed, std::nullopt); failed && !is_put_aside)
     call_back(*failed, subscription);
-  if (event.name == kSought.id()) subscription = {};
-  const std::int64_t offset = event.c;
-  if (event.name == kMessageQueued.id()) keys_.set({offset}, {event.b});
+  if (kSought.is(event)) subscription = {};
+  const std::int64_t offset = event.as<TopicMessage>().offset;
+  if (const auto queued = kMessageQueued.in(event)) keys_.set({offset}, {queued->key});
   const auto key = keys_.find({offset});
-  if (!key || event.name == kSought.id()) return;
+  if (!key || kSought.is(event)) return;
   Line& line = subscription.lines[key->front()];
-  if (event.name == kMessageQueued.id()) {
+  if (kMessageQueued.is(event)) {
     line[offset] = State::waiting;
-  } else if (event.name == kMessageDelivered.id()) {
+  } else if (kMessageDelivered.is(event)) {
     hand_out(event, offset, line);
-  } else if (event.name == kMessageRequeued.id()) {
+  } else if (kMessageRequeued.is(event)) {
     subscription.failed = offset;
-  } else if (event.name == kAcknowledged.id() || event.name == kExpired.id() || is_put_aside) {
+  } else if (kAcknowledged.is(event) || kExpired.is(event) || is_put_aside) {
     line[offset] = is_put_aside ? State::put_aside : State::settled;
     while (!line.empty() && line.begin()->second >= State::settled) line.erase(line.begin());
   }
@@ -345,9 +359,10 @@ void KeyOrder::hand_out(const Record& handed_out, std::int64_t offset, Line& lin
   const auto first =
       std::find_if(line.begin(), line.end(), [](const auto& message) { return message.second == State::waiting; });
   if (!line.empty() && line.begin()->first < offset) exercise();
+  const DeliveryAttempt delivery = kMessageDelivered.of(handed_out);
   if (first != line.end() && first->first < offset)
     violate(handed_out, fmt::format("{} is sent message {} before an earlier message with the same key",
-                                    subscribers_.name(handed_out.peer), handed_out.a));
+                                    subscribers_.name(delivery.subscriber), delivery.operation));
   line[offset] = State::out;
 }
 
@@ -363,15 +378,15 @@ void SessionDelivery::on_batch(const RecordBatch& batch) {
       sessions_[names_[record.node]].owes.reset();
     }
     if (record.kind != RecordKind::event) continue;
-    if (record.node == broker_ && record.name == kSessionsSaved.id()) is_saved_ = record.b == 1;
-    if (record.node == broker_ && record.name == kSessionsRestored.id()) on_restored();
-    if (record.name == consuming::kMessageBegun.id() && clients_.position(record.node)) on_received(record);
+    if (record.node == broker_ && kSessionsSaved.is(record)) is_saved_ = kSessionsSaved.of(record).is_final;
+    if (record.node == broker_ && kSessionsRestored.is(record)) on_restored();
+    if (consuming::kMessageBegun.is(record) && clients_.position(record.node)) on_received(record);
     if (!clients_.position(record.peer)) continue;
-    if (record.name == kClientConnected.id()) on_connected(record);
-    if (record.name == kTakenOver.id() || record.name == kConnectionLost.id())
+    if (kClientConnected.is(record)) on_connected(record);
+    if (kTakenOver.is(record) || kConnectionLost.is(record))
       sessions_[names_[record.peer]].owes.reset();
-    if (record.name == kQueued.id() && !sessions_[record.c].is_rolled_back)
-      sessions_[record.c].expected.push_back({record.a, record.b});
+    if (const auto queued = kQueued.in(record); queued && !sessions_[queued->client_id].is_rolled_back)
+      sessions_[queued->client_id].expected.push_back({queued->operation, queued->qos});
   }
 }
 
@@ -383,10 +398,11 @@ void SessionDelivery::on_restored() {
 }
 
 void SessionDelivery::on_connected(const Record& connected) {
+  const ClientConnected connection = kClientConnected.of(connected);
   broker_ = connected.node;
-  names_[connected.peer] = connected.b;
-  if (connected.a == 0) sessions_.erase(connected.b);
-  Session& session = sessions_[connected.b];
+  names_[connection.client] = connection.client_id;
+  if (!connection.has_session) sessions_.erase(connection.client_id);
+  Session& session = sessions_[connection.client_id];
   session.owes.reset();
   if (!session.expected.empty()) session.owes = connected;
 }
@@ -395,7 +411,7 @@ void SessionDelivery::on_connected(const Record& connected) {
 void SessionDelivery::follow_fault(const Record& record) {
   judge(record.time);
   quiet_since_ = record.time;
-  const FaultVerb* verb = find_general_verb(NameId{static_cast<std::uint32_t>(record.a)});
+  const FaultVerb* verb = find_general_verb(record.as<records::Fault>().verb);
   if (verb != nullptr && verb->lasting) faults_ += record.kind == RecordKind::fault_began ? 1 : -1;
 }
 
@@ -406,7 +422,7 @@ void SessionDelivery::judge(Instant now) {
     if (!session.owes || now - std::max(quiet_since_, session.owes->time) < kPatience) continue;
     violate(*session.owes,
             fmt::format("{} has reconnected but does not receive message {}, which is queued in its session",
-                        clients_.name(session.owes->peer), session.expected.front().operation));
+                        clients_.name(kClientConnected.of(*session.owes).client), session.expected.front().operation));
     session.owes.reset();
   }
 }
@@ -414,22 +430,23 @@ void SessionDelivery::judge(Instant now) {
 void SessionDelivery::on_finish(Instant end) { judge(end); }
 
 void SessionDelivery::on_received(const Record& received) {
+  const OperationNumber operation = consuming::kMessageBegun.of(received).operation;
   Session& session = sessions_[names_[received.node]];
   session.owes.reset();
   const auto found = std::find_if(session.expected.begin(), session.expected.end(),
-                                  [&](const Queued& one) { return one.operation == received.a; });
+                                  [&](const Queued& one) { return one.operation == operation; });
   if (found == session.expected.end()) {
-    if (const auto before = session.received.find({received.a}); before && before->front() == 2)
-      violate(received, fmt::format("{} receives QoS 2 message {} twice", clients_.name(received.node), received.a));
+    if (const auto before = session.received.find({operation}); before && before->front() == 2)
+      violate(received, fmt::format("{} receives QoS 2 message {} twice", clients_.name(received.node), operation));
     return;
   }
   // With QoS 1 a message may come again while a second copy of it, from its publisher, waits further back.
-  if (found != session.expected.begin() && found->qos == 1 && session.received.find({received.a})) return;
+  if (found != session.expected.begin() && found->qos == 1 && session.received.find({operation})) return;
   exercise();
   for (auto passed = session.expected.begin(); passed != found; ++passed)
     violate(received, fmt::format("{} receives message {} but never received the earlier message {}",
-                                  clients_.name(received.node), received.a, passed->operation));
-  session.received.set({received.a}, {found->qos});
+                                  clients_.name(received.node), operation, passed->operation));
+  session.received.set({operation}, {found->qos});
   session.expected.erase(session.expected.begin(), std::next(found));
 }
 
@@ -440,35 +457,38 @@ void CommittedIsDurable::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     const auto broker = brokers_.position(record.node);
     if (!broker) continue;
-    if (record.kind == RecordKind::crashed && record.b > 0) has_lost_writes_[*broker] = true;
+    if (record.kind == RecordKind::crashed && record.as<records::Crashed>().writes_lost > 0)
+      has_lost_writes_[*broker] = true;
     if (has_new_disk(record)) has_lost_writes_[*broker] = true;
     if (record.kind != RecordKind::event) continue;
-    if (record.name == kPartitionLed.id()) on_elected(record);
-    if (record.name == kCommittedTo.id()) on_committed(record);
+    if (kPartitionLed.is(record)) on_elected(record);
+    if (kCommittedTo.is(record)) on_committed(record);
   }
 }
 
 void CommittedIsDurable::on_elected(const Record& event) {
-  auto& [epochs, latest_led] = partitions_[event.a];
-  if (event.b > 1) exercise();
-  Epoch elected{event.node, event.c, has_lost_writes_[*brokers_.position(event.node)]};
+  const PartitionLed led = kPartitionLed.of(event);
+  auto& [epochs, latest_led] = partitions_[led.partition];
+  if (led.epoch > 1) exercise();
+  Epoch elected{event.node, led.log_end, has_lost_writes_[*brokers_.position(event.node)]};
   // A controller that has lost its disk uses the numbers again. All known epochs then precede this one.
-  const bool is_reused = epochs.contains(event.b);
+  const bool is_reused = epochs.contains(led.epoch);
   for (auto earlier = epochs.rbegin(); earlier != epochs.rend(); ++earlier) {
-    if (earlier->first > event.b && !is_reused) continue;
+    if (earlier->first > led.epoch && !is_reused) continue;
     check(event, earlier->second, elected);
     elected.committed = std::max(elected.committed, earlier->second.committed);
   }
-  if (is_reused) epochs.erase(epochs.find(event.b), epochs.end());
-  epochs[event.b] = elected;
-  latest_led[event.node] = event.b;
+  if (is_reused) epochs.erase(epochs.find(led.epoch), epochs.end());
+  epochs[led.epoch] = elected;
+  latest_led[event.node] = led.epoch;
 }
 
 void CommittedIsDurable::on_committed(const Record& event) {
-  auto& [epochs, latest_led] = partitions_[event.a];
+  const WatermarkAdvanced advanced = kCommittedTo.of(event);
+  auto& [epochs, latest_led] = partitions_[advanced.partition];
   const auto own = epochs.find(latest_led[event.node]);
   if (own == epochs.end()) return;
-  own->second.committed = std::max(own->second.committed, event.b);
+  own->second.committed = std::max(own->second.committed, advanced.high_watermark);
   for (auto later = std::next(own); later != epochs.end(); ++later) check(event, own->second, later->second);
 }
 
@@ -476,12 +496,13 @@ void CommittedIsDurable::check(const Record& event, Epoch& earlier, Epoch& later
   if (earlier.committed <= later.start) return;
   const std::int64_t committed = std::exchange(earlier.committed, later.start);
   if (std::exchange(later.is_reported, true)) return;
+  const std::int32_t partition = event.as<OfPartition>().partition;
   const std::string text =
-      event.name == kPartitionLed.id()
+      kPartitionLed.is(event)
           ? fmt::format("{} leads partition {} with a log that ends at offset {}, but {} messages were committed",
-                        brokers_.name(later.leader), event.a, later.start, committed)
+                        brokers_.name(later.leader), partition, later.start, committed)
           : fmt::format("{} commits partition {} up to offset {}, but {} has replaced it with a log that ended at {}",
-                        brokers_.name(event.node), event.a, committed, brokers_.name(later.leader), later.start);
+                        brokers_.name(event.node), partition, committed, brokers_.name(later.leader), later.start);
   // Nobody else was left: the last copy in sync had lost the end of its log.
   if (later.has_lost_writes)
     doubt(event, text + "; the broker lost writes in a crash");

@@ -269,8 +269,9 @@ class FinalCommits final : public PatternNarrator {
   bool follow(const Record& record, const RecentRecords&) override {
     if (record.name == life_cycle::kStopping.id()) stopping_.insert(record.node);
     if (record.name == pubsub::kPartitionTaken.id()) stopping_.erase(record.node);  // it has restarted
-    if (record.name != pubsub::kOffsetCommitted.id() || stopping_.erase(record.peer) == 0) return false;
-    told_ = Told{record.time, record.peer, "commits its offsets before it exits"};
+    const auto commit = pubsub::kOffsetCommitted.in(record);
+    if (!commit || stopping_.erase(commit->member) == 0) return false;
+    told_ = Told{record.time, commit->member, "commits its offsets before it exits"};
     return true;
   }
 
@@ -294,27 +295,28 @@ std::vector<Clue> publish_subscribe_clues() {
           {kCommitRefused, Clue::origin, kRepeats, "{group} rejected an offset commit of {target} after a rebalance"},
           {kMemberEvicted, Clue::origin, harms::kBacklog | kRepeats,
            "{peer} kept its partitions until {expired|it was evicted|its session timed out} at {time}[ ({timeout})]",
-           [](const Record& evicted) { return evicted.peer != kNoNode; }},
+           [](const Record& evicted) { return kMemberEvicted.of(evicted).member != kNoNode; }},
           {kMessageRequeued, Clue::origin, harms::kBacklog | kRepeats,
            "messages were requeued when their lease at {peers} ended[ ({timeout})]",
-           [](const Record& requeued) { return requeued.b == 1; }},
+           [](const Record& requeued) { return kMessageRequeued.of(requeued).reason == TakeBack::lease_ended; }},
           {kCoordinates, Clue::origin, harms::kBacklog, "{node} took over as group coordinator at {time}",
-           [](const Record& moved) { return moved.a > 1; }},
+           [](const Record& moved) { return kCoordinates.of(moved).epoch > 1; }},
           {kConnectionLost, Clue::origin, kStalls | kLoss | kRepeats, "{group} lost its connection to {peers}"},
           {kPushPaused, Clue::reaction, harms::kBacklog, "{group} backed off after failed pushes to {peers}"},
           {consuming::kWorkFailed, Clue::reaction, harms::kBacklog | kStale,
            "{nodes} retried failing messages[ without limit ({=max_attempts=0})]",
-           [](const Record& failure) { return failure.b > 3; }},
+           [](const Record& failure) { return consuming::kWorkFailed.of(failure).attempts > 3; }},
           {kRebalanceBegan, Clue::reaction, harms::kBacklog,
            "a rebalance of {target} began at {time}[, which can wait for the old session of {stopped} ({>session})]",
            has_amount},
-          {consuming::kDeadLettered, Clue::reaction, harms::kBacklog | kLoss | kStale, "{group} gave up on messages after {b} attempt{s}",
-           [](const Record& letter) { return letter.b > 0; }},
+          {consuming::kDeadLettered, Clue::reaction, harms::kBacklog | kLoss | kStale,
+           "{group} gave up on messages after {b} attempt{s}",
+           [](const Record& letter) { return consuming::kDeadLettered.of(letter).attempts > 0; }},
           {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}",
-           [](const Record& ended) { return ended.b > 0; }},
+           [](const Record& ended) { return kRebalanceEnded.of(ended).members > 0; }},
           {kClientConnected, Clue::recovery, kStalls | kLoss, "{peer} reconnected at {time}"},
           {kPartitionLed, Clue::recovery, kStalls, "{node} took over partitions at {time}[ ({timeout})]",
-           [](const Record& led) { return led.b > 1; }}};
+           [](const Record& led) { return kPartitionLed.of(led).epoch > 1; }}};
 }
 
 }  // namespace

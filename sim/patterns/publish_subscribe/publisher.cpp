@@ -137,7 +137,7 @@ void Publisher::publish(Context& ctx, Instant intended) {
   const OperationNumber number = ctx.invoke(kPublish, message.key, message.value);
   pacer_.on_begun(ctx, number);
   if (const Duration late = ctx.clock() - intended; late > client::kLateness)
-    ctx.record(client::kStartedLate, kNoNode, number, late.nanoseconds());
+    ctx.record(client::kStartedLate, {.operation = number, .delay = late});
   message.origin = spans::origin_of(ctx, number);
   message.effect = idempotency_key(message.origin);
   if (!attributes_.is_empty()) message.body = attributes_.draw(ctx.random(kAttributeDraws));

@@ -151,7 +151,8 @@ void ShardDirectory::place_first(Context& ctx, const AskMap& asked) {
     const NodeId shard = wanted(piece);
     for (end = piece; end < keyspace_.pieces && wanted(end) == shard; ++end)
       kept_.map.assign(keyspace_.piece(end), shard, 1);
-    ctx.record(kPlaced, shard, keyspace_.piece(piece).from, keyspace_.piece(end - 1).to, 1);
+    ctx.record(kPlaced,
+               {.owner = shard, .start = keyspace_.piece(piece).from, .end = keyspace_.piece(end - 1).to, .epoch = 1});
   }
   keep();
   begin(ctx);
@@ -166,7 +167,8 @@ void ShardDirectory::on_restart(Context& ctx) {
   for (const Entry& entry : kept_.map.entries()) {
     if (entry.epoch > 1) {
       changed_[entry.epoch] = entry.range.from;
-      ctx.record(kRangeRecovered, entry.owner, entry.range.from, entry.range.to, entry.epoch);
+      ctx.record(kRangeRecovered,
+                 {.owner = entry.owner, .start = entry.range.from, .end = entry.range.to, .epoch = entry.epoch});
     }
     if (entry.next != kNoNode) moving_[entry.range.from] = entry;
   }
@@ -230,7 +232,7 @@ void ShardDirectory::on_synced(Context& ctx, SyncId sync) {
     tell_range(ctx, entry, entry.owner);
     if (entry.next != kNoNode) tell_range(ctx, entry, entry.next);
     if (formerly == entry.owner) continue;
-    ctx.record(kPlaced, entry.owner, entry.range.from, entry.range.to, entry.epoch);
+    ctx.record(kPlaced, {.owner = entry.owner, .start = entry.range.from, .end = entry.range.to, .epoch = entry.epoch});
     tell_range(ctx, entry, formerly);
   }
   for (const auto& [node, write] : std::exchange(ordering_, {})) {
@@ -298,8 +300,8 @@ void ShardDirectory::on_commit(Context& ctx, NodeId from, const CommitMove& move
 void ShardDirectory::on_abort(Context& ctx, const AbortMove& move) {
   const Entry& entry = move.entry;
   if (kept_.map.at(entry.range.from) != entry) return;
-  ctx.record(kMoveFailed, entry.next, entry.range.from, entry.range.to);
-  ctx.record(kMoveCancelled, entry.next, entry.range.from, entry.range.to);
+  ctx.record(kMoveFailed, {.target = entry.next, .start = entry.range.from, .end = entry.range.to});
+  ctx.record(kMoveCancelled, {.owner = entry.next, .start = entry.range.from, .end = entry.range.to});
   change(entry.range, entry.owner, kNoNode);
   is_list_old_ = true;
   plan_after_pause(ctx);
@@ -341,7 +343,8 @@ bool ShardDirectory::may_move(const Entry& entry, std::int32_t to) const {
 }
 
 void ShardDirectory::order_move(Context& ctx, const Entry& entry, NodeId to) {
-  ctx.record(kMoveOrdered, to, entry.range.from, entry.range.to, kept_.map.epoch() + 1);
+  ctx.record(kMoveOrdered,
+             {.owner = to, .start = entry.range.from, .end = entry.range.to, .epoch = kept_.map.epoch() + 1});
   change(entry.range, entry.owner, to);
 }
 
@@ -372,13 +375,14 @@ void ShardDirectory::plan(Context& ctx) {
   }
   std::erase_if(to_move_, [](const auto& one) { return one.second.empty(); });
   if (!to_move_.empty() || !moving_.empty() || !telling_.empty()) return;
-  if (std::exchange(kept_.is_moving, false)) ctx.record(kReshardingEnded, kNoNode, kept_.moved);
+  if (std::exchange(kept_.is_moving, false)) ctx.record(kReshardingEnded, {.chunks_moved = kept_.moved});
   let_go(ctx);
 }
 
 void ShardDirectory::let_go(Context& ctx) {
   if (kept_.leaving.empty()) return;
-  for (const std::int32_t shard : std::exchange(kept_.leaving, {})) ctx.record(kShardRemoved, node_of(shard));
+  for (const std::int32_t shard : std::exchange(kept_.leaving, {}))
+    ctx.record(kShardRemoved, {.shard = node_of(shard)});
   keep();
 }
 

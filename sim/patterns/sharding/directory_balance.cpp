@@ -31,11 +31,12 @@ void ShardDirectory::on_split(Context& ctx, const AskSplit& asked) {
   const Entry entry = kept_.map.at(asked.entry.range.from);
   if (entry != asked.entry || entry.next != kNoNode) return;
   if (asked.at != entry.range.from) return split(ctx, entry, asked.at);
-  if (unsplittable_.insert(asked.at).second) ctx.record(kSplitRefused, entry.owner, entry.range.from, entry.range.to);
+  if (unsplittable_.insert(asked.at).second)
+    ctx.record(kSplitRefused, {.owner = entry.owner, .start = entry.range.from, .end = entry.range.to});
 }
 
 void ShardDirectory::split(Context& ctx, const Entry& entry, std::int64_t at) {
-  ctx.record(kRangeSplit, entry.owner, entry.range.from, entry.range.to, at);
+  ctx.record(kRangeSplit, {.owner = entry.owner, .start = entry.range.from, .end = entry.range.to, .position = at});
   sizes_.split(entry.range, at);
   change({entry.range.from, at}, entry.owner, kNoNode);
   change({at, entry.range.to}, entry.owner, kNoNode);
@@ -52,7 +53,10 @@ bool ShardDirectory::split_and_move(Context& ctx, const Entry& entry, NodeId to)
   }
   constexpr Bytes kMegabyte = 1'000'000;
   if (jumbo_.insert(front.range.from).second)
-    ctx.record(kJumboFound, front.owner, front.range.from, front.range.to, sizes_.size_of(front.range) / kMegabyte);
+    ctx.record(kJumboFound, {.owner = front.owner,
+                             .start = front.range.from,
+                             .end = front.range.to,
+                             .megabytes = sizes_.size_of(front.range) / kMegabyte});
   if (pause_timer_ == TimerId{}) pause_timer_ = ctx.set_timer(kPauseOver, std::max(pause_, kRoundAfterJumbo));
   return false;
 }
@@ -91,7 +95,7 @@ void ShardDirectory::balance(Context& ctx) {
   std::erase_if(kept_.leaving, [&](std::int32_t leaving) {
     const auto shard = static_cast<std::size_t>(leaving);
     if (now->shards[shard].is_busy || std::ranges::count(now->ranges, shard, &BalancedRange::shard) > 0) return false;
-    ctx.record(kShardRemoved, node_of(leaving));
+    ctx.record(kShardRemoved, {.shard = node_of(leaving)});
     keep();
     return true;
   });
@@ -104,7 +108,7 @@ void ShardDirectory::on_move_asked(Context& ctx, NodeId from, const AskMove& ask
   if (entry == asked.entry && may_move(entry, to) && moves_under_way() < moves_at_once())
     split_and_move(ctx, entry, node_of(to));
   else
-    ctx.record(kMoveRefused, from, asked.entry.range.from, asked.entry.range.to);
+    ctx.record(kMoveRefused, {.balancer = from, .start = asked.entry.range.from, .end = asked.entry.range.to});
 }
 
 // Of a chunk that is too large, only the part that begins at the key moves (moveRange with `min`).

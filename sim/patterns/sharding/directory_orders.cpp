@@ -32,7 +32,7 @@ void ShardDirectory::on_shard_order(Context& ctx, const ShardOrder& order) {
     if (is_member(shard)) return refuse(ctx, order, Refused::has_data);
     kept_.members.insert(place_of, shard);
     std::erase(kept_.leaving, shard);
-    ctx.record(kShardAdded, node_of(shard));
+    ctx.record(kShardAdded, {.shard = node_of(shard)});
     set_abandoned(ctx, shard, false);
   } else if (order.what == kAbandonShard &&
              (std::erase(kept_.leaving, shard) > 0 || (is_followed_ && !is_member(shard)))) {
@@ -50,7 +50,7 @@ void ShardDirectory::on_shard_order(Context& ctx, const ShardOrder& order) {
       give_up(ctx, node_of(shard));
     } else {
       kept_.leaving.push_back(shard);
-      ctx.record(kShardDrained, node_of(shard));
+      ctx.record(kShardDrained, {.shard = node_of(shard)});
     }
   }
   place();
@@ -66,7 +66,7 @@ void ShardDirectory::cancel_needless(Context& ctx) {
   if (!kept_.splits) return;
   for (const auto& [from, entry] : std::map<std::int64_t, Entry>(moving_)) {
     if (entry.next == wanted(keyspace_.piece_of(from))) continue;
-    ctx.record(kMoveCancelled, entry.next, entry.range.from, entry.range.to);
+    ctx.record(kMoveCancelled, {.owner = entry.next, .start = entry.range.from, .end = entry.range.to});
     change(entry.range, entry.owner, kNoNode);
   }
 }
@@ -78,8 +78,9 @@ void ShardDirectory::tell_what_moves(Context& ctx) {
   if (to_move == 0) return;
   kept_.moved = 0;
   kept_.is_moving = true;
-  ctx.record(kReshardingBegan, kNoNode, to_move, keyspace_.pieces,
-             (100 * to_move + keyspace_.pieces / 2) / keyspace_.pieces);
+  ctx.record(kReshardingBegan, {.chunks_to_move = to_move,
+                                .chunks = keyspace_.pieces,
+                                .percent = (100 * to_move + keyspace_.pieces / 2) / keyspace_.pieces});
 }
 
 // What was on the shard is gone: its ranges begin anew, empty, on those that are to have them.
@@ -92,7 +93,7 @@ void ShardDirectory::give_up(Context& ctx, NodeId shard) {
     change(entry.range, wanted(keyspace_.piece_of(entry.range.from)), kNoNode);
     ++lost;
   }
-  ctx.record(kShardAbandoned, shard, lost, 0, kept_.map.epoch());
+  ctx.record(kShardAbandoned, {.shard = shard, .chunks = lost, .epoch = kept_.map.epoch()});
   set_abandoned(ctx, shard_of(shard), true);
 }
 
@@ -141,7 +142,7 @@ void ShardDirectory::on_move_order(Context& ctx, const ShardOrder& order) {
 }
 
 void ShardDirectory::refuse(Context& ctx, const ShardOrder& order, Refused why) {
-  ctx.record(kOrderRefused, order.shard, order.key, 0, static_cast<std::int64_t>(why));
+  ctx.record(kOrderRefused, {.shard = order.shard, .key = order.key, .reason = why});
 }
 
 }  // namespace orrery

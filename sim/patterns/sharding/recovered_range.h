@@ -7,18 +7,23 @@
 
 namespace orrery::sharding {
 
-inline constexpr DomainEvent kRangeRecovered{"range_recovered", Tone::plain, Weight::detail,
-                                             "reads from its disk that range {a}..{b} belongs to {peer}, epoch {c}"};
+inline constexpr EventOf<RangePlacement> kRangeRecovered{
+    "range_recovered", Tone::plain, Weight::detail,
+    "reads from its disk that range {start}..{end} belongs to {owner}, epoch {epoch}"};
 
-// Whether the directory's event gives the range a..b to `peer`. `owner` is the one that the observer knows for it.
+// Whether the directory's event gives its range to an owner. `owner` is the one that the observer knows for it.
 inline bool is_placement(const Record& event, NodeId owner) {
-  return event.name == kPlaced.id() || (event.name == kRangeRecovered.id() && owner != event.peer);
+  return kPlaced.is(event) || (kRangeRecovered.is(event) && owner != kRangeRecovered.of(event).owner);
+}
+
+inline void learn_placement(ShardMap& map, const RangePlacement& placed) {
+  map.learn({{placed.start, placed.end}, placed.owner, kNoNode, placed.epoch});
 }
 
 // Updates an observer's map with an event of the directory.
 inline void learn_recovered(ShardMap& map, const Record& event) {
-  if (event.name == kRangeRecovered.id() && is_placement(event, map.owner(event.a)))
-    map.learn({{event.a, event.b}, event.peer, kNoNode, event.c});
+  const auto recovered = kRangeRecovered.in(event);
+  if (recovered && is_placement(event, map.owner(recovered->start))) learn_placement(map, *recovered);
 }
 
 }  // namespace orrery::sharding

@@ -204,7 +204,7 @@ void ReplicaShard::act(Context& ctx) {
     migrator_.on_event(event);
     const std::int64_t position = store_.keyspace().position(event.key);
     if (store_.map().owner(position) != shard_) continue;  // it came with a copy
-    ctx.record(sharding::kStored, kNoNode, event.key, position, event.version);
+    ctx.record(sharding::kStored, {.key = event.key, .position = position, .new_version = event.version});
     if (const Keyspace& keyspace = store_.keyspace();
         keyspace.range_max > 0 && event.version == 1 && event.key > keyspace.items)
       growth_.sizes.emplace_back(position, keyspace.value_size);
@@ -222,7 +222,10 @@ void ReplicaShard::follow(Context& ctx) {
     ctx.cancel_timer(commit_timer_);
     migrator_.stop(ctx);
     if (const NodeId owner = store_.map().owner(given.range.from); owner != shard_) {
-      ctx.record(kHandedOver, owner, given.range.from, given.range.to, (ctx.clock() - paused_since_).nanoseconds());
+      ctx.record(kHandedOver, {.target = owner,
+                               .start = given.range.from,
+                               .end = given.range.to,
+                               .pause = ctx.clock() - paused_since_});
       const Bytes size = kCommandSize;
       propose(ctx, {Step::clean},
               {Data::kTakeIn, 0, 0, kAnyVersion,
@@ -234,7 +237,8 @@ void ReplicaShard::follow(Context& ctx) {
   for (const ShardMap::Entry& entry : store_.map().entries()) {
     if (entry.owner != shard_) continue;
     owned += entry.range.to - entry.range.from;
-    if (entry.epoch > before) ctx.record(kTookOver, kNoNode, entry.range.from, entry.range.to, entry.epoch);
+    if (entry.epoch > before)
+      ctx.record(kTookOver, {.start = entry.range.from, .end = entry.range.to, .epoch = entry.epoch});
     if (giving_ || entry.next == kNoNode) continue;
     giving_ = entry;
     const Keyspace& keyspace = store_.keyspace();
@@ -313,7 +317,8 @@ void ReplicaShard::on_proposed(Context& ctx, const ServiceAnswer& answer) {
   if (done.step == Step::pause && giving_ && store_.is_paused(*giving_)) migrator_.on_paused(ctx);
   if (done.step == Step::take_batch) {
     taken_.take(done.source, done.batch);
-    ctx.record(kBatchReceived, done.source, done.batch.size, done.batch.copy, done.batch.number);
+    ctx.record(kBatchReceived,
+               {.shard = done.source, .bytes = done.batch.size, .copy = done.batch.copy, .batch = done.batch.number});
     ctx.send(done.source, taken_.answer(done.source, done.batch));
   }
 }
@@ -345,7 +350,7 @@ void ReplicaShard::send_batch(Context& ctx, NodeId target, CopyBatch batch) {
   NodeId& leader = leaders_.try_emplace(target, target).first->second;
   if (sent_.copy == batch.copy && sent_.number == batch.number)
     leader = NodeId{index(target) + (index(leader) - index(target) + 1) % static_cast<std::uint32_t>(replicas_)};
-  ctx.record(kBatchSent, leader, batch.size, batch.copy, batch.number);
+  ctx.record(kBatchSent, {.shard = leader, .bytes = batch.size, .copy = batch.copy, .batch = batch.number});
   if (batch.is_last)
     batch.handover = handover_of(data(), changes(), ctx.position() / static_cast<std::size_t>(replicas_));
   sent_ = std::move(batch);
@@ -354,7 +359,7 @@ void ReplicaShard::send_batch(Context& ctx, NodeId target, CopyBatch batch) {
 
 bool ReplicaShard::on_pause(Context& ctx) {
   paused_since_ = ctx.clock();
-  ctx.record(kPaused, giving_->next, giving_->range.from, giving_->range.to);
+  ctx.record(kPaused, {.target = giving_->next, .start = giving_->range.from, .end = giving_->range.to});
   if (store_.is_paused(*giving_)) return true;
   propose(ctx, {Step::pause}, {OwnedStore::kPauseRange, 0, giving_->epoch, kAnyVersion, StoredValue::of(*giving_)},
           kCommandSize);

@@ -133,7 +133,7 @@ void ShardRouter::ask_for_map(Context& ctx) {
 }
 
 void ShardRouter::refresh_topology(Context& ctx) {
-  ctx.record(kTopologyRefreshed, kNoNode);
+  ctx.record(kTopologyRefreshed);
   for (const NodeId node : ctx.group(values_.calls().front().target)) ctx.send(node, AskSlotOwners{});
 }
 
@@ -242,7 +242,7 @@ void ShardRouter::on_part_end(Context& ctx, std::uint32_t slot, const CallEnd& e
   }
   const Waiting over = waiting_.take(slot);
   if (over.call.operation.what == store_operations::kCount && over.is_ok)
-    ctx.record(kCounted, over.from, over.call.origin.operation, over.sum);
+    ctx.record(kCounted, {.caller = over.from, .operation = over.call.origin.operation, .count = over.sum});
   const Result result(over.is_ok ? AnswerStatus::ok : AnswerStatus::failed, over.sum);
   server_.respond(ctx, over.from, {over.call.from, result, end.is_full || !end.is_ok, end.may_have_effect || is_fence});
 }

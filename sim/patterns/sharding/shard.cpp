@@ -240,9 +240,13 @@ void Shard::on_range(Context& ctx, const ShardMap::Entry& before, const ShardMap
     ready_.reset();
   }
   if (entry.owner == self_ && before.owner != self_)
-    ctx.record(kTookOver, before.owner, entry.range.from, entry.range.to, entry.epoch);
+    ctx.record(kTookOver,
+               {.former_owner = before.owner, .start = entry.range.from, .end = entry.range.to, .epoch = entry.epoch});
   if (entry.owner != self_ && before.owner == self_) {
-    ctx.record(kHandedOver, entry.owner, entry.range.from, entry.range.to, (ctx.clock() - paused_since_).nanoseconds());
+    ctx.record(kHandedOver, {.target = entry.owner,
+                             .start = entry.range.from,
+                             .end = entry.range.to,
+                             .pause = ctx.clock() - paused_since_});
     delete_later(ctx, entry.range);
   }
   follow(ctx, entry);
@@ -297,7 +301,7 @@ StateMachine::Part Shard::part_to_copy(const StateMachine::KeyTest& is_wanted) {
 void Shard::send_batch(Context& ctx, NodeId target, CopyBatch batch) {
   if (batch.is_last) batch.handover = paused_handover_;
   work_on(ctx, batch.size, [target, batch = std::move(batch)](Context& now) {
-    now.record(kBatchSent, target, batch.size, batch.copy, batch.number);
+    now.record(kBatchSent, {.shard = target, .bytes = batch.size, .copy = batch.copy, .batch = batch.number});
     now.send(target, batch);
   });
 }
@@ -305,7 +309,7 @@ void Shard::send_batch(Context& ctx, NodeId target, CopyBatch batch) {
 // A write that the target takes over must not be missing from this shard's feed after a crash.
 bool Shard::on_pause(Context& ctx) {
   paused_since_ = ctx.clock();
-  ctx.record(kPaused, giving_->next, giving_->range.from, giving_->range.to);
+  ctx.record(kPaused, {.target = giving_->next, .start = giving_->range.from, .end = giving_->range.to});
   paused_after_ = disk_.latest();
   paused_handover_ = handover_of(data_, changes_.get(), ctx.position());
   return !changes_ || disk_.is_durable(paused_after_);
@@ -328,7 +332,7 @@ void Shard::take_batch(Context& ctx, NodeId source, const CopyBatch& batch) {
     const Written written = change_of(batch, is_first, keyspace_);
     data_.take_in(written);
     taken_.take(source, batch);
-    ctx.record(kBatchReceived, source, batch.size, batch.copy, batch.number);
+    ctx.record(kBatchReceived, {.shard = source, .bytes = batch.size, .copy = batch.copy, .batch = batch.number});
     if (has_increments_) ctx.storage().write(kBatchHeader, BatchHeader{taken_, log_length(ctx) + 1}, 0);
     keep(ctx, written, batch.size);
     ctx.storage().write(kTaken, taken_, kCellSize);

@@ -184,7 +184,8 @@ void ShardServer::on_map(Context& ctx, const MapTold& told) {
   for (std::size_t i = 0, end = 0; i < entries.size(); i = end) {
     for (end = i + 1; end < entries.size() && entries[end].owner == entries[i].owner;) ++end;
     if (entries[i].owner == self_)
-      ctx.record(kTookOver, kNoNode, entries[i].range.from, entries[end - 1].range.to, entries[i].epoch);
+      ctx.record(kTookOver,
+                 {.start = entries[i].range.from, .end = entries[end - 1].range.to, .epoch = entries[i].epoch});
   }
   for (const ShardMap::Entry& entry : entries) on_range(ctx, entry, entry);
 }
@@ -265,7 +266,10 @@ void ShardServer::carry_out(Context& ctx, std::uint32_t slot) {
   if (is_held(position) || (!is_read && holds_writes())) return held_.push_back(slot);
   if (const std::optional<Result> instead = refusal(call, position)) {
     if (instead->status == AnswerStatus::redirected)
-      ctx.record(kMisrouted, instead->redirect.node, call.origin.operation, position, index(call.origin.client));
+      ctx.record(kMisrouted, {.owner = instead->redirect.node,
+                              .operation = call.origin.operation,
+                              .position = position,
+                              .client = call.origin.client});
     else
       spans::blame(ctx, call.from,
                    instead->status == AnswerStatus::failed ? spans::kUnsupported : spans::kKeysUnavailable);
@@ -278,9 +282,9 @@ void ShardServer::carry_out(Context& ctx, std::uint32_t slot) {
   if (const auto change = hot_key_.count(ctx.clock(), call.operation.key)) {
     const std::int64_t at = keyspace_.position(change->key);
     if (change->percent > 0)
-      ctx.record(kKeyHot, kNoNode, at, change->key, change->percent);
+      ctx.record(kKeyHot, {.position = at, .key = change->key, .percent = change->percent});
     else
-      ctx.record(kKeyCooled, kNoNode, at, change->key);
+      ctx.record(kKeyCooled, {.position = at, .key = change->key});
   }
   const Result result = is_read ? read(call.operation) : write(ctx, request);
   // What a read saw may not be on the disk yet.
@@ -326,12 +330,14 @@ Bytes ShardServer::size_of_new(const StateMachine::KeyTest& is_wanted) const {
 
 Result ShardServer::write(Context& ctx, const Request& request) {
   ServiceCall call = request.call;
-  const auto client = static_cast<std::int64_t>(index(call.origin.client));
   data_.forget(call.origin);
   call.idempotency_key = server_.key_of_attempt(
       call.operation, call.idempotency_key, [&](IdempotencyKey key) { return data_.effects().has(call.origin, key); });
   if (has_done(call)) {
-    ctx.record(service::kEffectKnown, request.from, call.origin.operation, call.idempotency_key, client);
+    ctx.record(service::kEffectKnown, {.caller = request.from,
+                                       .operation = call.origin.operation,
+                                       .idempotency_key = call.idempotency_key,
+                                       .client = call.origin.client});
     return data_.effects().answer(call.origin, call.idempotency_key).value_or(Result());
   }
   Written written{.is_local = true};
@@ -343,10 +349,13 @@ Result ShardServer::write(Context& ctx, const Request& request) {
     journal(ctx).applied(ctx.self(), event);
     count_new(event);
     const std::int64_t position = keyspace_.position(event.key);
-    ctx.record(kStored, kNoNode, event.key, position, event.version);
+    ctx.record(kStored, {.key = event.key, .position = position, .new_version = event.version});
   }
   if (!written.events.empty())
-    ctx.record(service::kEffectApplied, request.from, call.origin.operation, call.idempotency_key, client);
+    ctx.record(service::kEffectApplied, {.caller = request.from,
+                                         .operation = call.origin.operation,
+                                         .idempotency_key = call.idempotency_key,
+                                         .client = call.origin.client});
   keep(ctx, written, kShardRowSize + inserted_bytes(call.operation));
   return result;
 }

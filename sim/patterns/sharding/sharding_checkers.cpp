@@ -89,24 +89,25 @@ void OneOwner::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event) continue;
     if (record.name == kRangeRecovered.id() && directories_.position(record.node)) learn_recovered(map_, record);
-    if (record.name == kPlaced.id() && directories_.position(record.node))
-      map_.learn({{record.a, record.b}, record.peer, kNoNode, record.c});
+    if (kPlaced.is(record) && directories_.position(record.node)) learn_placement(map_, kPlaced.of(record));
     const auto place = record.name == kStored.id() ? shards_.position(record.node) : std::nullopt;
     if (!place) continue;
     exercise();
-    const ShardMap::Entry& entry = map_.at(record.b);
+    const auto stored = kStored.of(record);
+    const ShardMap::Entry& entry = map_.at(stored.position);
     const NodeId shard{index(record.node) - static_cast<std::uint32_t>(*place % static_cast<std::size_t>(replicas_))};
-    const auto key = static_cast<std::uint64_t>(record.a);
+    const auto key = static_cast<std::uint64_t>(stored.key);
     const std::int64_t* written = written_.find(key);
     const std::int64_t latest = written == nullptr ? 0 : *written;
     if (entry.owner == shard) {
-      written_.set(key, std::max(latest, record.c));
+      written_.set(key, std::max(latest, stored.new_version));
       continue;
     }
     // A node of a replica set may come late to what its set had in the log while the key was its own.
-    if (replicas_ > 1 && record.c <= latest) continue;
-    violate(record, fmt::format("{} writes version {} of key {}, but {} owns the key since epoch {}",
-                                shards_.name(record.node), record.c, record.a, shards_.name(entry.owner), entry.epoch));
+    if (replicas_ > 1 && stored.new_version <= latest) continue;
+    violate(record,
+            fmt::format("{} writes version {} of key {}, but {} owns the key since epoch {}", shards_.name(record.node),
+                        stored.new_version, stored.key, shards_.name(entry.owner), entry.epoch));
   }
 }
 
@@ -116,14 +117,14 @@ void NoDuplicateWrites::on_batch(const RecordBatch& batch) {
     if (!shards_.position(record.node)) continue;
     if (record.kind == RecordKind::crashed) {
       ++crashes_[index(record.node)];
-    } else if (record.kind == RecordKind::event && record.name == service::kEffectApplied.id()) {
+    } else if (const auto effect = service::kEffectApplied.in(record)) {
       exercise();
-      if (const auto by = done_.find({record.b}); by && by->back() == crashes_[by->front()])
+      if (const auto by = done_.find({effect->idempotency_key}); by && by->back() == crashes_[by->front()])
         violate(record,
                 fmt::format("{} applies operation {} of {}, which {} has already applied", shards_.name(record.node),
-                            record.a, shards_.name(NodeId{static_cast<std::uint32_t>(record.c)}),
+                            effect->operation, shards_.name(effect->client),
                             shards_.name(NodeId{static_cast<std::uint32_t>(by->front())})));
-      done_.set({record.b}, {index(record.node), crashes_[index(record.node)]});
+      done_.set({effect->idempotency_key}, {index(record.node), crashes_[index(record.node)]});
     }
   }
 }
@@ -131,28 +132,33 @@ void NoDuplicateWrites::on_batch(const RecordBatch& batch) {
 void AllKeysRead::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (!clients_.position(record.node)) continue;
-    if (record.kind == RecordKind::invoked && record.name == store_operations::kGetMany.id())
-      asked_[{record.node, record.a}] = record.c;
+    if (record.kind == RecordKind::invoked && record.name == store_operations::kGetMany.id()) {
+      const auto invoked = record.as<records::Invoked>();
+      asked_[{record.node, invoked.operation}] = invoked.value;
+    }
     if (record.kind != RecordKind::ok && record.kind != RecordKind::failed && record.kind != RecordKind::info) continue;
-    const auto asked = asked_.extract({record.node, record.a});
+    const auto completed = record.as<records::Completed>();
+    const auto asked = asked_.extract({record.node, completed.operation});
     if (asked.empty() || record.kind != RecordKind::ok) continue;
     exercise();
-    if (record.c != asked.mapped())
+    if (completed.value != asked.mapped())
       violate(record, fmt::format("{} asked for {} keys, but the response covers {}", clients_.name(record.node),
-                                  asked.mapped(), record.c));
+                                  asked.mapped(), completed.value));
   }
 }
 
 void BytesReconcile::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !shards_.position(record.node)) continue;
-    if (record.name == kBatchSent.id()) sent_[{record.node, {record.b, record.c}}] = record.a;
-    if (record.name != kBatchReceived.id()) continue;
+    if (const auto out = kBatchSent.in(record)) sent_[{record.node, {out->copy, out->batch}}] = out->bytes;
+    const auto received = kBatchReceived.in(record);
+    if (!received) continue;
     exercise();
-    const auto sent = sent_.find({record.peer, {record.b, record.c}});
-    if (sent == sent_.end() || sent->second != record.a)
-      violate(record, fmt::format("{} applies {} bytes from {}, which sent {}", shards_.name(record.node), record.a,
-                                  shards_.name(record.peer), sent == sent_.end() ? 0 : sent->second));
+    const auto sent = sent_.find({received->shard, {received->copy, received->batch}});
+    if (sent == sent_.end() || sent->second != received->bytes)
+      violate(record,
+              fmt::format("{} applies {} bytes from {}, which sent {}", shards_.name(record.node), received->bytes,
+                          shards_.name(received->shard), sent == sent_.end() ? 0 : sent->second));
     if (sent != sent_.end()) sent_.erase(sent);
   }
 }
@@ -161,33 +167,34 @@ void NeedlessMoves::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !directories_.position(record.node)) continue;
     if (record.name == kReshardingBegan.id()) ++change_;
-    if (record.name == kShardAbandoned.id()) given_up_[record.c] = ++change_;
-    if (record.name == kMoveOrdered.id()) ordered_[record.a].push_back({record.c, change_});
+    if (const auto abandoned = kShardAbandoned.in(record)) given_up_[abandoned->epoch] = ++change_;
+    if (const auto move = kMoveOrdered.in(record)) ordered_[move->start].push_back({move->epoch, change_});
     learn_recovered(map_, record);
-    if (record.name != kPlaced.id()) continue;
-    const bool is_first = record.c == 1;
+    const auto placed = kPlaced.in(record);
+    if (!placed) continue;
+    const bool is_first = placed->epoch == 1;
     if (!is_first) {
       exercise();
-      const std::int64_t change = change_of(record);
-      if (map_.owner(record.a) == record.peer)
-        violate(record, fmt::format("range {}..{} migrates to {}, which already owns it", record.a, record.b,
-                                    directories_.name(record.peer)));
-      else if (std::exchange(moved_.try_emplace(record.a, -1).first->second, change) == change)
+      const std::int64_t change = change_of(*placed);
+      if (map_.owner(placed->start) == placed->owner)
+        violate(record, fmt::format("range {}..{} migrates to {}, which already owns it", placed->start, placed->end,
+                                    directories_.name(placed->owner)));
+      else if (std::exchange(moved_.try_emplace(placed->start, -1).first->second, change) == change)
         violate(record, fmt::format("range {}..{} migrates a second time, although no shard was added or removed",
-                                    record.a, record.b));
+                                    placed->start, placed->end));
     }
-    map_.learn({{record.a, record.b}, record.peer, kNoNode, record.c});
+    learn_placement(map_, *placed);
   }
 }
 
 // The next move of a range may be ordered before the end of this one is on the disk, and told.
-std::int64_t NeedlessMoves::change_of(const Record& placed) {
-  std::vector<Ordered>& orders = ordered_[placed.a];
-  const auto given_up = given_up_.lower_bound(placed.c);
+std::int64_t NeedlessMoves::change_of(const RangePlacement& placed) {
+  std::vector<Ordered>& orders = ordered_[placed.start];
+  const auto given_up = given_up_.lower_bound(placed.epoch);
   std::int64_t change = given_up == given_up_.end() ? change_ : given_up->second;
   for (const Ordered& order : orders)
-    if (order.epoch < placed.c) change = order.change;
-  std::erase_if(orders, [&](const Ordered& order) { return order.epoch < placed.c; });
+    if (order.epoch < placed.epoch) change = order.change;
+  std::erase_if(orders, [&](const Ordered& order) { return order.epoch < placed.epoch; });
   return change;
 }
 
@@ -200,7 +207,7 @@ void LoadBound::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !directories_.position(record.node)) continue;
     learn_recovered(map_, record);
-    if (record.name == kPlaced.id()) map_.learn({{record.a, record.b}, record.peer, kNoNode, record.c});
+    if (const auto placed = kPlaced.in(record)) learn_placement(map_, *placed);
     if (record.name == kReshardingBegan.id() && !std::exchange(is_moving_, true)) judge(record);
     if (record.name != kReshardingEnded.id()) continue;
     is_moving_ = false;
@@ -222,30 +229,33 @@ void LoadBound::judge(const Record& record) {
 }
 
 void RedirectsBounded::on_batch(const RecordBatch& batch) {
-  const auto key_of = [](std::int64_t operation, std::int64_t client) {
-    return static_cast<std::uint64_t>(operation) << 24 ^ static_cast<std::uint64_t>(client);
+  const auto key_of = [](OperationNumber operation, NodeId client) {
+    return static_cast<std::uint64_t>(operation) << 24 ^ index(client);
   };
   for (const Record& record : batch.records) {
     // A read of many keys is several calls, each with attempts of its own.
     if (record.kind == RecordKind::invoked &&
         (record.name == store_operations::kGetMany.id() || record.name == store_operations::kCount.id()))
-      divided_.set(key_of(record.a, index(record.node)), true);
+      divided_.set(key_of(record.as<records::Invoked>().operation, record.node), true);
     if (record.kind != RecordKind::event || !callers_.position(record.node)) continue;
-    const PackedMap<3, 2>::Key key{record.a, record.c, index(record.node)};
     // A retry further upstream begins a new call for the same operation, again with attempt 1.
-    if (record.name == calls::kAttempted.id()) {
+    if (const auto sent = calls::kAttempted.in(record)) {
+      const PackedMap<3, 2>::Key key{sent->operation, index(sent->client), index(record.node)};
       // Such calls can overlap, and each of them may be redirected.
       const auto known = latest_.find(key);
-      latest_.set(key, {record.b, known && known->front() == record.b ? known->back() - redirects_max_ : 0});
+      latest_.set(key, {sent->attempt, known && known->front() == sent->attempt ? known->back() - redirects_max_ : 0});
     }
-    if (record.name != calls::kRedirected.id() || divided_.contains(key_of(record.a, record.c))) continue;
-    if (!shards_.position(record.peer)) continue;  // another group has its own limit
+    const auto redirect = calls::kRedirected.in(record);
+    if (!redirect || divided_.contains(key_of(redirect->operation, redirect->client))) continue;
+    if (!shards_.position(redirect->target)) continue;  // another group has its own limit
     exercise();
+    const PackedMap<3, 2>::Key key{redirect->operation, index(redirect->client), index(record.node)};
     const auto known = latest_.find(key);
-    const std::int64_t redirects = known && known->front() == record.b ? known->back() + 1 : 1;
+    const std::int64_t redirects = known && known->front() == redirect->attempt ? known->back() + 1 : 1;
     if (redirects > redirects_max_)
-      violate(record, fmt::format("attempt {} of operation {} is redirected {} times", record.b, record.a, redirects));
-    latest_.set(key, {record.b, redirects});
+      violate(record, fmt::format("attempt {} of operation {} is redirected {} times", redirect->attempt,
+                                  redirect->operation, redirects));
+    latest_.set(key, {redirect->attempt, redirects});
   }
 }
 

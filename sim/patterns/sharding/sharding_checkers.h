@@ -128,7 +128,7 @@ class NeedlessMoves final : public Checker {
   struct Ordered {
     std::int64_t epoch = 0, change = 0;
   };
-  std::int64_t change_of(const Record& placed);
+  std::int64_t change_of(const RangePlacement& placed);
   std::map<std::int64_t, std::int64_t> given_up_;  // changes that place pieces without a move, by their last epoch
   std::map<std::int64_t, std::vector<Ordered>> ordered_;  // by where a range begins: moves that have not ended
   std::map<std::int64_t, std::int64_t> moved_;            // likewise: the change of its last move

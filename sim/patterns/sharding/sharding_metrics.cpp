@@ -31,7 +31,7 @@ constexpr Metric kOfShards[] = {
      .form = MetricForm::histogram,
      .help = "Time for which requests to a chunk (a group of keys) are blocked at the end of its move to another "
              "shard. The pause ends when the old shard learns that the new shard owns the chunk",
-     .samples = {kHandedOver, &Record::c},
+     .samples = sampled<&RangeHandedOver::pause>(kHandedOver),
      .summary = "p50 max",
      .caption = {"pause of a moving chunk", Aggregation::so_far, Better::lower}},
     {.name = "copied_bytes",
@@ -43,7 +43,7 @@ constexpr Metric kOfShards[] = {
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Time for which a Redis node serves no requests because it is moving one batch of keys to another node",
-     .samples = {kStalled, &Record::a},
+     .samples = sampled<&MigrationStall::duration>(kStalled),
      .summary = "max",
      .caption = {"stall[ of ] while keys move", Aggregation::so_far, Better::lower}},
     {.name = "promotions",
@@ -77,20 +77,20 @@ class ShardingMeasure final : public EventMeasure {
     return CountedEvents(kBatchSent, kWriteStreamed, kPromoted).contains(name);
   }
   void on_event(const Record& event) override {
-    if (event.name == kBatchSent.id()) copied_.add(event.time, event.a);
+    if (const auto sent = kBatchSent.in(event)) copied_.add(event.time, sent->bytes);
     lost_.add(event.time, lost_by(event));
   }
 
   // A master that never comes back cannot tell what it had: the loss is read off the offsets.
   std::int64_t lost_by(const Record& event) {
-    if (event.name == kWriteStreamed.id()) {
+    if (const auto streamed = kWriteStreamed.in(event)) {
       Master& master = masters_[event.node];
       if (master.is_replaced) return 1;
-      master.add_write(event.a);
-    } else if (event.name == kPromoted.id()) {
+      master.add_write(streamed->offset);
+    } else if (const auto promoted = kPromoted.in(event)) {
       masters_.erase(event.node);
-      const Master former = std::exchange(masters_[event.peer], {.is_replaced = true});
-      return former.writes_after(event.b);
+      const Master former = std::exchange(masters_[promoted->former_master], {.is_replaced = true});
+      return former.writes_after(promoted->offset);
     }
     return 0;
   }
@@ -121,7 +121,7 @@ constexpr Metric kOfRouters[] = {
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
      .help = "Result of each client query that counts the records on all shards",
-     .samples = {kCounted, &Record::b},
+     .samples = sampled<&RecordsCounted::count>(kCounted),
      .summary = "max",
      .caption = {"number of records counted[ by ]", Aggregation::so_far, Better::lower}},
 };
@@ -170,10 +170,11 @@ class MovedMeasure final : public EventMeasure {
   void on_event(const Record& event) override {
     if (event.time >= window().end) return;
     learn_recovered(map_, event);
-    if (event.name == kPlaced.id()) map_.learn({{event.a, event.b}, event.peer, kNoNode, event.c});
-    if (event.name != kReshardingBegan.id()) return;
-    to_move_.add(event.time, event.a);
-    pieces_.add(event.time, event.b);
+    if (const auto placed = kPlaced.in(event)) learn_placement(map_, *placed);
+    const auto began = kReshardingBegan.in(event);
+    if (!began) return;
+    to_move_.add(event.time, began->chunks_to_move);
+    pieces_.add(event.time, began->chunks);
   }
 
   std::optional<double> shard_imbalance() const {

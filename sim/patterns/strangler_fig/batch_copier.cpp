@@ -71,7 +71,7 @@ void BatchCopier::on_lag(Context& ctx, NodeId primary, const database::LagReport
 
 void BatchCopier::hold(Context& ctx, ThrottleReason reason, NodeId peer) {
   if (std::exchange(reason_, reason) == reason) return;
-  ctx.record(kBackfillThrottled, peer, static_cast<std::int64_t>(reason), 0, static_cast<std::int64_t>(route_));
+  ctx.record(kBackfillThrottled, {.standby = peer, .reason = reason, .route = route_});
 }
 
 void BatchCopier::begin_batch(Context& ctx, Bytes size) {
@@ -111,7 +111,10 @@ void BatchCopier::on_call_end(Context& ctx, const CallEnd& end) {
 
 void BatchCopier::end_batch(Context& ctx) {
   copied_ += batch_;
-  ctx.record(kBatchBackfilled, target_->nodes.front(), copied_, total_, static_cast<std::int64_t>(route_));
+  ctx.record(kBatchBackfilled, {.target = target_->nodes.front(),
+                                .copied = copied_,
+                                .total = total_,
+                                .route = static_cast<std::int64_t>(route_)});
   if (throttle_) throttle_->on_written(ctx.clock(), batch_);
   state_ = copied_ < total_ ? State::pausing : State::done;
   if (state_ == State::pausing)

@@ -39,20 +39,29 @@ void BothSides::on_start(std::span<const RunInfo::NodeInfo> nodes) {
 
 void BothSides::follow(const Record& record) {
   if (const auto place = stores_.place_of(record.node)) {
-    if (record.kind == RecordKind::restarted && record.a == 0 && *place > 0) backfilled_to_.erase(*place - 1);
+    if (record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk && *place > 0)
+      backfilled_to_.erase(*place - 1);
     if (history_.follow(record).kind != CommitHistory::Update::appended) return;
     store_at_[*place] = history_.commits().back().store;
     written_.insert(history_.commits().back().entity);
-  } else if (const auto target = stores_.place_of(record.peer)) {
-    if (record.name == kBackfilled.id()) backfilled_to_[*target - 1] = record.a;
-    // A store that has a change without having committed it got it with the backfill.
-    const bool is_skipped = record.name == kChangeSkipped.id();
-    if ((is_skipped || record.name == kChangeCopied.id()) && *target > 0 && latest(*target, record.a) == nullptr)
-      found_backfilled_[record.a] = is_skipped ? record.c : record.b;
-    if (record.name != kChangeCopied.id() && (record.name != kChangeSkipped.id() || record.b != record.c)) return;
-    std::int64_t& version = copied_[{*target, record.a}];
-    version = std::max(version, record.b);
+  } else if (const auto backfill = kBackfilled.in(record)) {
+    if (const auto target = stores_.place_of(backfill->service)) backfilled_to_[*target - 1] = backfill->position;
+  } else if (const auto copied = kChangeCopied.in(record)) {
+    follow_change(copied->target, copied->entity, copied->source_version, copied->source_version);
+  } else if (const auto skipped = kChangeSkipped.in(record)) {
+    follow_change(skipped->target, skipped->entity, skipped->source_version, skipped->target_version);
   }
+}
+
+void BothSides::follow_change(NodeId store, std::int64_t entity, std::int64_t source_version,
+                              std::int64_t target_version) {
+  const auto target = stores_.place_of(store);
+  if (!target) return;
+  // A store that has a change without having committed it got it with the backfill.
+  if (*target > 0 && latest(*target, entity) == nullptr) found_backfilled_[entity] = target_version;
+  if (source_version != target_version) return;
+  std::int64_t& version = copied_[{*target, entity}];
+  version = std::max(version, source_version);
 }
 
 std::set<std::int64_t> BothSides::entities(std::size_t route) const {

@@ -69,6 +69,8 @@ class BothSides {
   // How many versions of an entity the new service has from the backfill.
   std::int64_t backfilled(std::int64_t entity) const;
   std::optional<Writer> writer(std::size_t place, std::int64_t entity) const;
+  // A change was copied to the store or skipped. The store has `target_version` now.
+  void follow_change(NodeId store, std::int64_t entity, std::int64_t source_version, std::int64_t target_version);
 
   RoutedStores stores_;
   std::set<NodeId> captures_, reconcilers_;

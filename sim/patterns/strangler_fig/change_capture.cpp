@@ -209,7 +209,7 @@ void ChangeCapture::backfill(Context& ctx) {
 }
 
 void ChangeCapture::end_backfill(Context& ctx, std::int64_t position) {
-  ctx.record(kBackfilled, changes_->server(++backfilled_), position);
+  ctx.record(kBackfilled, {.service = changes_->server(++backfilled_), .position = position});
   changes_->release(ctx, position);
   ctx.storage().write(kBackfilledCell, backfilled_, sizeof(std::int64_t));
   ready_kept_ = ctx.storage().sync();
@@ -298,7 +298,10 @@ void ChangeCapture::end_handler(Context& ctx) {
       continue;
     }
     const Drain& asked = draining->asked;
-    ctx.record(kInSyncConfirmed, changes_->server(asked.route + 1), asked.from, asked.to, asked.epoch);
+    ctx.record(kInSyncConfirmed, {.service = changes_->server(asked.route + 1),
+                                  .share_before = asked.from,
+                                  .share_after = asked.to,
+                                  .epoch = asked.epoch});
     ctx.send(draining->controller, Drained{asked.route, asked.epoch});
     draining = draining_.erase(draining);
   }

@@ -265,7 +265,8 @@ void ChangeCopier::on_call_end(Context& ctx, std::int64_t key, const CallEnd& en
                             (end.is_ok && !is_written && (end.is_full || end.failure == orrery::Failure::timeout));
   if (is_forgotten && !std::exchange(change.is_own, true)) return apply(ctx, slot);
   if (is_written) {
-    ctx.record(kChangeCopied, other.server, key, event.version, event.value);
+    ctx.record(kChangeCopied,
+               {.target = other.server, .entity = key, .source_version = event.version, .value = event.value});
     if (!change.is_own && !is_through_calls_) other.own.insert({key, end.result.version});
     loop_.finish(ctx, slot, Verdict::done);
   } else if (end.is_conflict()) {
@@ -278,8 +279,11 @@ void ChangeCopier::on_call_end(Context& ctx, std::int64_t key, const CallEnd& en
 
 void ChangeCopier::on_conflict(Context& ctx, Slot slot, Change& change, std::int64_t other_version) {
   const StoredEvent& event = event_of(change);
-  const auto record = [&](Name what) {
-    ctx.record(what, server(target_of(change)), event.key, event.version, other_version);
+  const auto record = [&](const EventOf<ChangeMismatch>& what) {
+    ctx.record(what, {.target = server(target_of(change)),
+                      .entity = event.key,
+                      .source_version = event.version,
+                      .target_version = other_version});
   };
   if (other_version >= event.version) {
     record(kChangeSkipped);

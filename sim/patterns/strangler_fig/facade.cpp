@@ -156,7 +156,7 @@ void Facade::on_main_end(Context& ctx, std::uint32_t slot) {
       seen.latency.add((ctx.clock() - request.passed).nanoseconds());
     }
     if (call.is_ok && translation_.is_wrong(request.call.operation.key, request.call.size))
-      tell(ctx, kWronglyAnswered, request, 0);
+      tell(ctx, kWronglyAnswered, request);
   }
   const bool is_second = wants_second(request) && request.ends[kMain]->is_ok;
   if (is_second) ++request.awaited;
@@ -177,7 +177,7 @@ void Facade::answer_user(Context& ctx, std::uint32_t slot) {
   Request& request = requests_[slot];
   const CallEnd& call = *request.ends[kMain];
   if (const Duration held = ctx.clock() - request.ended; request.is_copied && held > Duration())
-    tell(ctx, kDelayedByShadow, request, held.nanoseconds());
+    tell(ctx, kDelayedByShadow, request, held);
   request.is_answered = true;
   const Result result = call.is_ok || call.is_conflict() ? call.result : AnswerStatus::failed;
   answer(ctx, request.from,
@@ -204,10 +204,6 @@ void Facade::end(Context& ctx, std::uint32_t slot) {
 
 Duration Facade::stretched_draw(Context& ctx, const Distribution& time) {
   return stretched(time.sample_duration(ctx.random(kOverheadDraws)), ctx.service_slowness());
-}
-
-void Facade::tell(Context& ctx, Name event, const Request& request, std::int64_t b) {
-  ctx.record(event, services_[request.route], request.call.origin.operation, b, index(request.call.origin.client));
 }
 
 void Facade::show(Context& ctx) {

@@ -136,7 +136,12 @@ class Facade : public Node, private CallOwner {
   void compare(Context& ctx, const Request& request);
   void end(Context& ctx, std::uint32_t slot);
   void end_copy(Context& ctx, const Request& request);
-  void tell(Context& ctx, Name event, const Request& request, std::int64_t b);
+  // For an event with the fields service, operation, an optional detail, and client.
+  template <class Fields, class... Detail>
+  void tell(Context& ctx, const EventOf<Fields>& event, const Request& request, Detail... detail) {
+    const Origin& origin = request.call.origin;
+    ctx.record(event, {services_[request.route], origin.operation, detail..., origin.client});
+  }
   void show(Context& ctx);
 
   std::size_t routes() const { return callers_.size() - 1; }

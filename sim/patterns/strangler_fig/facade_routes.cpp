@@ -48,7 +48,8 @@ void Facade::adopt(Context& ctx, const std::vector<Route>& routes) {
     is_new = true;
     seen_[route] = {};
     const Route& now = map_[route];
-    ctx.record(kRouteSet, services_[route], static_cast<std::int64_t>(now.step.stage), now.step.share, now.epoch);
+    ctx.record(kRouteSet,
+               {.service = services_[route], .stage = now.step.stage, .share = now.step.share, .epoch = now.epoch});
   }
   if (!is_new) return;
   declare_mirrors(ctx);

@@ -40,7 +40,7 @@ void Facade::end_copy(Context& ctx, const Request& request) {
   const auto waiting = std::move(busy->second.waiting);
   busy_.erase(busy);
   for (const auto& [next, since] : waiting) {
-    tell(ctx, kDelayedByShadow, requests_[next], (ctx.clock() - since).nanoseconds());
+    tell(ctx, kDelayedByShadow, requests_[next], ctx.clock() - since);
     take(ctx, next);
   }
 }
@@ -58,11 +58,11 @@ void Facade::compare(Context& ctx, const Request& request) {
   const bool is_different = differ(*request.ends[kCopy]);
   seen.raw.add(is_different);
   ++seen.by_size[std::bit_width(static_cast<std::uint64_t>(request.call.size))].compared;
-  tell(ctx, kCompared, request, is_different ? 1 : 0);
+  tell(ctx, kCompared, request, is_different);
   if (!request.has_control || is_silent(*request.ends[kControl])) return;
   const bool is_noisy = differ(*request.ends[kControl]);
   seen.noise.add(is_noisy);
-  tell(ctx, kNoiseCompared, request, is_noisy ? 1 : 0);
+  tell(ctx, kNoiseCompared, request, is_noisy);
 }
 
 }  // namespace orrery::strangler

@@ -242,7 +242,7 @@ void Migration::check_metrics(Context& ctx) {
   metric_states_.resize(states.size(), MetricGuards::State::held);
   for (std::size_t i = 0; i < states.size(); ++i)
     if (std::exchange(metric_states_[i], states[i]) != states[i])
-      ctx.record(kGuardChanged, kNoNode, static_cast<std::int64_t>(i + 1), static_cast<std::int64_t>(states[i]));
+      ctx.record(kGuardChanged, {.guard = i + 1, .state = states[i]});
 }
 
 // A metric of the new service has no data before the first step, so only a breach delays that step.
@@ -255,8 +255,8 @@ void Migration::look_at(Context& ctx, Moving& moving) {
   const Judgement judged = with_metrics(judge(stage, moving.seen, guards_), metric_states_, guards_);
   const std::int64_t based_on =
       stage == Stage::shadow ? moving.seen.raw.compared : moving.seen.answered + moving.seen.failed;
-  ctx.record(kJudged, moving.service, static_cast<std::int64_t>(judged.verdict),
-             static_cast<std::int64_t>(judged.reason), based_on);
+  ctx.record(kJudged,
+             {.service = moving.service, .verdict = judged.verdict, .reason = judged.reason, .responses = based_on});
   if (judged.verdict != Verdict::undecided && stage != Stage::shadow) moving.seen = {};
   switch (moving.watch.on_verdict(judged.verdict)) {
     case Advice::wait: return;
@@ -297,7 +297,7 @@ void Migration::on_backlog(Context& ctx, const BacklogReport& report) {
 }
 
 void Migration::await_copy(Context& ctx, Moving& moving) {
-  if (!std::exchange(moving.awaits_copy, true)) ctx.record(kCutoverWaits, moving.service);
+  if (!std::exchange(moving.awaits_copy, true)) ctx.record(kCutoverWaits, {.service = moving.service});
 }
 
 void Migration::begin_handover(Context& ctx, Moving& moving, Step step) {
@@ -331,7 +331,7 @@ void Migration::end_handover(Context& ctx, Moving& moving, const Step& step) {
 void Migration::on_handover_late(Context& ctx, Moving& moving) {
   const Step now = moving.route.step, next = moving.route.next;
   const bool goes_back = is_forced_ && next < now;
-  ctx.record(kHandoverLate, moving.service, goes_back ? 1 : 0);
+  ctx.record(kHandoverLate, {.service = moving.service, .is_forced = goes_back});
   if (goes_back) return end_handover(ctx, moving, next);
   end_handover(ctx, moving, next < now && now.stage == Stage::retired ? Step::at(Stage::primary) : now);
   if (moving.reason == Reason::none)
@@ -341,10 +341,12 @@ void Migration::on_handover_late(Context& ctx, Moving& moving) {
 }
 
 void Migration::tell_step(Context& ctx, const Moving& moving, const Step& step) {
-  constexpr const DomainEvent* kEvents[] = {&kRolledBack, &kShadowed, &kSplit, &kSwitched, &kRetired};
-  const bool is_back = step.stage == Stage::legacy;
-  ctx.record(*kEvents[static_cast<std::size_t>(step.stage)], moving.service, std::max<Share>(1, step.share / 100),
-             is_back ? static_cast<std::int64_t>(moving.reason) : step.share);
+  constexpr const EventOf<RouteMoved>* kAfterLegacy[] = {&kShadowed, &kSplit, &kSwitched, &kRetired};
+  const std::int64_t percent = std::max<Share>(1, step.share / 100);
+  if (step.stage == Stage::legacy)
+    return ctx.record(kRolledBack, {.service = moving.service, .percent = percent, .reason = moving.reason});
+  ctx.record(*kAfterLegacy[static_cast<std::size_t>(step.stage) - 1],
+             {.service = moving.service, .percent = percent, .share = step.share});
 }
 
 void Migration::show(Context& ctx) {

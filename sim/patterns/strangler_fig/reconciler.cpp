@@ -124,7 +124,10 @@ void Reconciler::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
   const bool is_done = end.is_ok && end.is_full;  // by the store, and not by a fallback
   if (purpose == kMending) {
     if (is_done) {
-      ctx.record(kDriftRepaired, end.answered_by, key, end.result.version, end.result.value);
+      ctx.record(kDriftRepaired, {.target = end.answered_by,
+                                  .entity = key,
+                                  .target_version = end.result.version,
+                                  .value = end.result.value});
       drifted_.erase(key);
     }
     looks_.erase(key);
@@ -138,7 +141,7 @@ void Reconciler::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
 void Reconciler::compare(Context& ctx, std::int64_t key, const Look& look) {
   const bool is_known = look.read[0] && look.read[1];
   if (!is_known || look.read[0]->value == look.read[1]->value) {
-    if (is_known && look.is_second) ctx.record(kRecheckPassed, kNoNode, key);
+    if (is_known && look.is_second) ctx.record(kRecheckPassed, {.entity = key});
     if (is_known) drifted_.erase(key);
     looks_.erase(key);
   } else if (!look.is_second && patience_ > Duration()) {
@@ -150,8 +153,10 @@ void Reconciler::compare(Context& ctx, std::int64_t key, const Look& look) {
 
 void Reconciler::mend(Context& ctx, std::int64_t key, const Look& look) {
   const std::size_t wrong = look.read[1]->version > look.read[0]->version ? 0 : 1;
-  ctx.record(kDriftFound, ctx.group(values_.calls()[service_of(key)].target).front(), key, look.read[0]->version,
-             look.read[1]->version);
+  ctx.record(kDriftFound, {.service = ctx.group(values_.calls()[service_of(key)].target).front(),
+                           .entity = key,
+                           .legacy_version = look.read[0]->version,
+                           .new_version = look.read[1]->version});
   drifted_.insert(key);
   if (mends_ == "nothing" || (mends_ == "absent" && look.read[wrong]->version > 0)) {
     looks_.erase(key);

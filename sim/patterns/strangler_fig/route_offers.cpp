@@ -26,7 +26,7 @@ std::optional<std::string> options_to_advance(const CommandMoment& moment) {
   for (const auto& [event, stage] : events)
     if (const auto record = moment.latest(event); record && record->id > since) {
       since = record->id;
-      now = Step::at(stage, record->b);
+      now = Step::at(stage, stage == Stage::canary ? kSplit.of(*record).share : 0);
     }
   const auto next = next_step(read_plan(moment.values.word("plan")).value(), now);
   if (!next) return std::nullopt;

@@ -17,10 +17,6 @@ namespace orrery::strangler {
 
 namespace {
 
-bool is_event(const Record& record, const DomainEvent& event) {
-  return record.kind == RecordKind::event && record.name == event.id();
-}
-
 std::vector<NodeId> nodes_behind(const RoutedStores& stores, const EffectsBehind& effects) {
   std::vector<NodeId> nodes = stores.nodes();
   for (const auto& [node, group] : effects.groups) nodes.push_back(node);
@@ -43,7 +39,7 @@ void OneAnswer::on_batch(const RecordBatch& batch) {
     if (record.name == ServiceCall::name.id()) {
       if (const auto facade = facades_.position(record.node)) ++open_[*facade];
     } else if (record.name == ServiceAnswer::name.id() && callers_.position(record.node)) {
-      const auto facade = facades_.position(record.peer);
+      const auto facade = facades_.position(record.as<records::Delivered>().sender);
       if (!facade) continue;
       exercise();
       if (--open_[*facade] < 0)
@@ -70,23 +66,24 @@ void ShadowWithoutSideEffects::add_keys(std::int64_t key_at_facade) {
 }
 
 bool ShadowWithoutSideEffects::is_effect_of_copy(const Record& record) const {
-  if (!is_event(record, service::kEffectApplied)) return false;
+  const auto effect = service::kEffectApplied.in(record);
+  if (!effect) return false;
   const auto group = effects_.groups.find(record.node);
-  return group != effects_.groups.end() && keys_.contains({group->second, record.b});
+  return group != effects_.groups.end() && keys_.contains({group->second, effect->idempotency_key});
 }
 
 // A service tells of an effect by its idempotency key, a store by the operation.
 void ShadowWithoutSideEffects::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event) continue;
-    if ((is_event(record, kCopied) || is_event(record, kControlCopied)) && facades_.position(record.node)) {
+    if ((kCopied.is(record) || kControlCopied.is(record)) && facades_.position(record.node)) {
       exercise();
-      add_keys(record.b);
-      if (is_event(record, kCopied))
-        copies_.insert({stores_.place_of(record.peer), NodeId{static_cast<std::uint32_t>(record.c)}, record.a});
+      const auto copy = record.as<RequestCopied>();
+      add_keys(copy.idempotency_key);
+      if (kCopied.is(record)) copies_.insert({stores_.place_of(copy.service), copy.client, copy.operation});
     } else if (is_effect_of_copy(record)) {
       violate(record, fmt::format("{} performs a side effect for the shadow request of operation {}",
-                                  systems_.name(record.node), record.a));
+                                  systems_.name(record.node), service::kEffectApplied.of(record).operation));
     } else if (const auto write = writes_.follow(record)) {
       if (copies_.contains({stores_.place_of(record.node), write->origin.client, write->origin.operation}))
         violate(record, fmt::format("{} stores a write for the shadow request of operation {}",
@@ -101,9 +98,9 @@ void ShadowAddsNoLatency::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !facades_.position(record.node)) continue;
     if (record.name == kCompared.id()) exercise();
-    if (record.name == kDelayedByShadow.id())
-      violate(record, fmt::format("operation {} waited {} for a shadow request at {}", record.a,
-                                  to_text(Duration::nanoseconds(record.b)), facades_.name(record.node)));
+    if (const auto delayed = kDelayedByShadow.in(record))
+      violate(record, fmt::format("operation {} waited {} for a shadow request at {}", delayed->operation,
+                                  to_text(delayed->delay), facades_.name(record.node)));
   }
 }
 
@@ -115,16 +112,18 @@ void PassedRequests::on_start(const RunInfo& info) {
 }
 
 std::optional<PassedRequests::Passed> PassedRequests::follow_facade(std::size_t facade, const Record& record) {
-  Route& route = known_[facade][record.peer];
-  if (record.name == kRouteSet.id()) {
-    route.step = {static_cast<Stage>(record.a), record.b};
-    route.epoch = record.c;
+  if (const auto set = kRouteSet.in(record)) {
+    Route& route = known_[facade][set->service];
+    route.step = {set->stage, set->share};
+    route.epoch = set->epoch;
   }
-  std::optional<Side> side;
-  if (record.name == kToNew.id()) side = Side::new_system;
-  if (record.name == kToOld.id()) side = Side::old_system;
-  if (!side && record.name != kWaitsForMove.id()) return std::nullopt;
-  return Passed{facade, record.peer, record.b / keys_per_user_, route, side};
+  const auto passed = [&](NodeId service, OperationNumber operation, std::int64_t key, std::optional<Side> side) {
+    return Passed{facade, service, operation, key / keys_per_user_, known_[facade][service], side};
+  };
+  if (const auto sent = kToNew.in(record)) return passed(sent->next, sent->operation, sent->key, Side::new_system);
+  if (const auto sent = kToOld.in(record)) return passed(sent->next, sent->operation, sent->key, Side::old_system);
+  if (const auto held = kWaitsForMove.in(record)) return passed(held->service, held->operation, held->key, {});
+  return std::nullopt;
 }
 
 void StickyCanary::on_batch(const RecordBatch& batch) {
@@ -161,8 +160,8 @@ void SharesHold::on_batch(const RecordBatch& batch) {
     if (!passed) continue;
     // Whether a request waits depends on its user's side, so the released ones are no random sample.
     if (!passed->side)
-      waited_.insert(record.a);
-    else if (waited_.contains(record.a))
+      waited_.insert(passed->operation);
+    else if (waited_.contains(passed->operation))
       continue;
     if (passed->route.step.stage != Stage::canary || passed->user < audience_.first) continue;
     const std::int64_t user = audience_.group_of(passed->user);
@@ -204,7 +203,7 @@ void RetiredIsSilent::on_batch(const RecordBatch& batch) {
     exercise();
     if (passed->side == Side::old_system)
       violate(record, fmt::format("{} sends operation {} to the legacy system, which is retired for route {}",
-                                  passed_.name(record.node), record.a, passed_.name(passed->service)));
+                                  passed_.name(record.node), passed->operation, passed_.name(passed->service)));
   }
 }
 
@@ -220,17 +219,18 @@ void SingleSystemOfRecord::on_batch(const RecordBatch& batch) {
 }
 
 void SingleSystemOfRecord::follow_router(const Record& record) {
-  if (record.name == kRouteSet.id()) {
-    Route& route = known_[stores_.route_to(record.peer)];
-    if (record.c <= route.epoch) return;
-    if (record.b != route.share)
+  if (const auto set = kRouteSet.in(record)) {
+    Route& route = known_[stores_.route_to(set->service)];
+    if (set->epoch <= route.epoch) return;
+    if (set->share != route.share)
       for (const auto& [write, text] : route.late_writes) violate(write, text);
-    route = {record.c, record.b, record.b};
-  } else if (record.name == kInSyncConfirmed.id()) {
-    Route& route = known_[stores_.route_to(record.peer)];
-    if (record.c >= route.epoch) route = {record.c, record.a, record.b};
-  } else if (record.name == kToOld.id() || record.name == kToNew.id()) {
-    asked_.try_emplace({NodeId{static_cast<std::uint32_t>(record.c)}, record.a}, Asked{record.b});
+    route = {set->epoch, set->share, set->share};
+  } else if (const auto in_sync = kInSyncConfirmed.in(record)) {
+    Route& route = known_[stores_.route_to(in_sync->service)];
+    if (in_sync->epoch >= route.epoch) route = {in_sync->epoch, in_sync->share_before, in_sync->share_after};
+  } else if (kToOld.is(record) || kToNew.is(record)) {
+    const auto passed = record.as<RequestPassed>();
+    asked_.try_emplace({passed.client, passed.operation}, Asked{passed.key});
   }
 }
 
@@ -263,15 +263,16 @@ void BothSidesAgree::on_batch(const RecordBatch& batch) {
     const bool is_of_router = routers_.position(record.node).has_value();
     if (is_of_router || stores.place_of(record.node)) sides_.follow(record);
     if (!is_of_router) continue;
-    if (record.name == kRouteSet.id()) {
-      auto& [epoch, stage] = stages_[stores.route_to(record.peer)];
-      if (record.c > epoch) std::tie(epoch, stage) = std::pair(record.c, static_cast<Stage>(record.a));
-    } else if (record.name == kBackfilled.id()) {
-      backfilled_[stores.route_to(record.peer)] = record;
-    } else if (record.name == kInSyncConfirmed.id() && record.c >= stages_[stores.route_to(record.peer)].first) {
-      compare(stores.route_to(record.peer), record, [&](std::int64_t entity) {
+    if (const auto set = kRouteSet.in(record)) {
+      auto& [epoch, stage] = stages_[stores.route_to(set->service)];
+      if (set->epoch > epoch) std::tie(epoch, stage) = std::pair(set->epoch, set->stage);
+    } else if (const auto backfill = kBackfilled.in(record)) {
+      backfilled_[stores.route_to(backfill->service)] = record;
+    } else if (const auto in_sync = kInSyncConfirmed.in(record);
+               in_sync && in_sync->epoch >= stages_[stores.route_to(in_sync->service)].first) {
+      compare(stores.route_to(in_sync->service), record, [&](std::int64_t entity) {
         const std::uint32_t user = audience_.hash_of(stores.user_of(entity));
-        return is_among(user, record.a) != is_among(user, record.b);
+        return is_among(user, in_sync->share_before) != is_among(user, in_sync->share_after);
       });
     }
   }
@@ -284,17 +285,21 @@ void BothSidesAgree::follow_backfill(const Record& record) {
   const bool is_batch = record.name == store::kPartCopied.id() || record.name == kBatchBackfilled.id();
   const bool is_change = record.name == kChangeCopied.id() || record.name == kChangeSkipped.id();
   if (!is_batch && !(is_change && !is_in_bulk_) && record.name != kBackfilled.id()) return;
-  if (sides_.stores().place_of(record.peer) != backfilled_.size() + 1) return;
+  const auto batch = record.as<store::CopyProgress>();
+  const NodeId target = is_batch    ? batch.target
+                        : is_change ? record.as<EntityChange>().target
+                                    : kBackfilled.of(record).service;
+  if (sides_.stores().place_of(target) != backfilled_.size() + 1) return;
   if (is_batch && faults_.empty() && latest_.time <= progress_.time)
     backfill_.batch_time = std::max(backfill_.batch_time, record.time - progress_.time);
-  if (!is_change) is_in_bulk_ = is_batch ? record.a < record.b : backfill_.has_bulk;
+  if (!is_change) is_in_bulk_ = is_batch ? batch.copied < batch.total : backfill_.has_bulk;
   progress_ = record;
 }
 
 // An order has no end.
 void BothSidesAgree::follow_fault(const Record& record) {
   latest_ = record;
-  const FaultVerb* verb = find_general_verb(NameId{static_cast<std::uint32_t>(record.a)});
+  const FaultVerb* verb = find_general_verb(record.as<records::Fault>().verb);
   if (verb == nullptr || !verb->lasting) return;
   int& going_on = faults_[record.name];
   going_on += record.kind == RecordKind::fault_began ? 1 : -1;

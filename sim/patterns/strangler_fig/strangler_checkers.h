@@ -89,6 +89,7 @@ class PassedRequests {
   struct Passed {
     std::size_t facade;
     NodeId service;  // names the route
+    OperationNumber operation;
     std::int64_t user;
     Route route;
     std::optional<Side> side;  // nothing: the request waits until its user has moved

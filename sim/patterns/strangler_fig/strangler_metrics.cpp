@@ -54,7 +54,7 @@ constexpr Metric kOfFacades[] = {
      .form = MetricForm::histogram,
      .help = "Time that a user request waited for a shadow request (a test copy sent to a new service). One sample per "
              "delayed request",
-     .samples = {kDelayedByShadow, &Record::b},
+     .samples = sampled<&ShadowDelay::delay>(kDelayedByShadow),
      .summary = "p99",
      .caption = {"wait for a shadow request", Aggregation::trailing, Better::lower}},
     {.name = "half_written",
@@ -105,7 +105,7 @@ class RoutesMeasure final : public RequestEventMeasure {
     return CountedEvents(kToNew, kToOld, kCompared, kNoiseCompared).contains(name);
   }
   std::optional<Duration> length_of(const Record& event) const override {
-    return event.name == kDelayedByShadow.id() ? std::optional(Duration::nanoseconds(event.b)) : std::nullopt;
+    return kDelayedByShadow.is(event) ? std::optional(kDelayedByShadow.of(event).delay) : std::nullopt;
   }
   bool is_beginning(const Record& event) const override { return CountedEvents(kToNew, kToOld).contains(event.name); }
   bool is_ending(const Record& event) const override {
@@ -114,13 +114,13 @@ class RoutesMeasure final : public RequestEventMeasure {
   void on_event(const Record& event) override {
     if (event.name == kToNew.id()) new_.add(event.time);
     if (event.name == kToOld.id()) old_.add(event.time);
-    if (event.name == kCompared.id()) {
+    if (const auto answers = kCompared.in(event)) {
       compared_.add(event.time);
-      differed_.add(event.time, event.b);
+      differed_.add(event.time, answers->is_different ? 1 : 0);
     }
-    if (event.name == kNoiseCompared.id()) {
+    if (const auto controls = kNoiseCompared.in(event)) {
       controls_.add(event.time);
-      noisy_.add(event.time, event.b);
+      noisy_.add(event.time, controls->is_different ? 1 : 0);
     }
   }
 

@@ -28,7 +28,8 @@ void AvailabilityLog::follow(const Record& record) {
   if (record.kind == started || record.kind == restarted || record.kind == resumed) node.is_running = true;
   if ((record.kind == crashed || record.kind == paused) && std::exchange(node.is_running, false))
     node.stopped = record.time;
-  if (record.kind == state && record.name == share_field(*group).id()) node.has_share = record.a > 0;
+  if (record.kind == state && record.name == share_field(*group).id())
+    node.has_share = record.as<records::State>().value > 0;
   if (const auto watch = leaders_.find(group); watch != leaders_.end()) watch->second.take(record);
 }
 

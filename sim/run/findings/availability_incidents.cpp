@@ -15,8 +15,8 @@ Sighting shortage_of(const GroupSpec& group, const Attendance& attendance) {
   const Name of_some = attendance.needed == attendance.members / 2 + 1 ? kMinority : kTooFew;
   return {.clue = clue_named(attendance.present == 0 ? of_none : of_some),
           .node = group.nodes[0],
-          .a = attendance.present,
-          .b = attendance.members};
+          .amount = attendance.present,
+          .detail = attendance.members};
 }
 
 const Strike* cause_of_period(const LeaderWatch::Period& period, const GroupSpec& group, const RunFacts& run) {

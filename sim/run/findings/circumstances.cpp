@@ -150,9 +150,9 @@ class CircumstanceSearch {
       if (!is_in_area(track)) continue;
       if (track.clue->event == database::kBackfillLagMeasured) of_backfill = unusual(track);
       if (track.clue->event != database::kLagMeasured) continue;
-      for (const Sighting& one : track.during(begin_, end_)) highest = std::max(highest, one.a);
+      for (const Sighting& one : track.during(begin_, end_)) highest = std::max(highest, one.amount);
     }
-    if (!of_backfill || 2 * of_backfill->a < highest) return false;
+    if (!of_backfill || 2 * of_backfill->amount < highest) return false;
     std::erase_if(incident_.circumstances, [&](const Sighting& one) {
       return one.clue->event == kLagged && run_.system.group_of(one.node) == run_.system.group_of(of_backfill->node);
     });
@@ -298,8 +298,8 @@ void raise_to_peak(Sighting& queue, const RunFinding& finding, const RunFacts& r
     if (track.clue != queue.clue || track.group != run.system.group_of(queue.node)) continue;
     for (const Episode& episode : finding.episodes)
       for (const Sighting& one : track.during(episode.begin, episode.last)) {
-        if (one.a <= queue.a) continue;
-        queue.a = one.a;
+        if (one.amount <= queue.amount) continue;
+        queue.amount = one.amount;
         queue.has_several_nodes |= one.has_several_nodes || one.node != queue.node;
       }
   }
@@ -325,7 +325,7 @@ void add_circumstances(Incident& incident, std::span<const Incident> all, const 
         lag.finding.faults == finding.faults && dependencies_of(*incident.place).contains(lag.place))
       incident.circumstances.push_back({.clue = clue_named(kLagged),
                                         .node = lag.place->nodes[0],
-                                        .a = static_cast<std::int64_t>(lag.finding.amount)});
+                                        .amount = static_cast<std::int64_t>(lag.finding.amount)});
   if (is_notable(finding) || is_absorbed(finding)) CircumstanceSearch(incident, run).add_all();
 }
 

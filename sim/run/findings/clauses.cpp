@@ -147,12 +147,12 @@ struct Wording {
   std::string gap_text(std::string_view gap, const Sighting& seen) const {
     if (gap.find_first_of("=>") == 0) return setting_text(gap, seen);
     if (gap == "timeout") return timeout_text(seen);
-    if (gap == "link") return std::string(info.names->text(static_cast<NameId>(seen.a)));
+    if (gap == "link") return std::string(info.names->text(static_cast<NameId>(seen.amount)));
     if (gap == "one")
       return (seen.has_several_nodes ? "one node of " : "") + name_of(seen.node, seen.has_several_nodes);
     if (gap == "version") return version_text();
-    const auto amount = static_cast<double>(seen.a);
-    if (gap == "crowd") return seen.a >= kLongQueue ? short_figure(MetricUnit::count, amount) : "";
+    const auto amount = static_cast<double>(seen.amount);
+    if (gap == "crowd") return seen.amount >= kLongQueue ? short_figure(MetricUnit::count, amount) : "";
     if (gap == "level") return level_text(seen);
     if (gap == "stopped") return stopped_text(seen);
     const std::map<std::string_view, std::string> gaps{
@@ -163,7 +163,7 @@ struct Wording {
         {"peers", name_of(seen.peer, seen.has_several_peers)},
         {"target", name_of(seen.peer, true)},
         {"a", short_figure(MetricUnit::count, amount)},
-        {"b", std::to_string(seen.b)},
+        {"b", std::to_string(seen.detail)},
         {"expired", seen.expired.setting != kNoName ? "1" : "0"},
         {"several", seen.has_several_peers ? "1" : "0"},
         {"duration", amount > 0 ? short_figure(MetricUnit::duration, amount) : ""},

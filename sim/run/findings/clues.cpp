@@ -149,7 +149,7 @@ void Sighting::add(const Sighting& other) {
   count += other.count;
   has_several_nodes |= other.has_several_nodes || other.node != node;
   has_several_peers |= other.has_several_peers || other.peer != peer;
-  a = std::max(a, other.a);
+  amount = std::max(amount, other.amount);
 }
 
 std::span<const Sighting> ClueLog::Track::during(Instant from, Instant to) const {

@@ -34,7 +34,7 @@ struct Sighting {
   const Clue* clue = nullptr;
   NodeId node = kNoNode, peer = kNoNode;
   Instant time = {};
-  std::int64_t a = 0, b = 0;
+  std::int64_t amount = 0, detail = 0;
   std::int64_t count = 1;
   bool has_several_nodes = false, has_several_peers = false;
   RecordId handler = {};  // that recorded the event
@@ -44,7 +44,7 @@ struct Sighting {
     NodeId owner = kNoNode;
   } expired = {};
 
-  // It keeps the highest `a`, which is the peak of a queue or lag.
+  // It keeps the highest amount, which is the peak of a queue or lag.
   void add(const Sighting& other);
 };
 

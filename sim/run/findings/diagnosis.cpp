@@ -82,9 +82,9 @@ class Diagnosis {
     seen.count = count_;
     for (Sighting& sum : sums_) {
       if (sum.clue != seen.clue || run_.system.group_of(sum.node) != run_.system.group_of(seen.node)) continue;
-      if (seen.clue->event == kSidecarAbsent && sum.b != seen.b) continue;  // a late start is no early stop
+      if (seen.clue->event == kSidecarAbsent && sum.detail != seen.detail) continue;  // a late start is no early stop
       sum.add(seen);
-      sum.b = std::max(sum.b, seen.b);
+      sum.detail = std::max(sum.detail, seen.detail);
       return true;
     }
     sums_.push_back(seen);
@@ -284,7 +284,7 @@ bool add_response(Name event, const Strike& strike, const RunFacts& run, std::ve
     if (track.clue->event != event || !strike.groups.contains(track.group)) continue;
     for (const Sighting& one : track.during(strike.begin, strike.end)) {
       if (!strike.verb->needs_supervisor && !strike.hits(one.node)) continue;
-      responses.emplace_back(one).b = is_due_to_probe(one, run) ? 1 : 0;
+      responses.emplace_back(one).detail = is_due_to_probe(one, run) ? 1 : 0;
       return true;
     }
   }
@@ -307,7 +307,8 @@ std::vector<Sighting> setbacks_of(const GroupSpec& group, const Strike& strike, 
     };
     return std::ranges::count_if(run.instances.node(node)->interruptions, is_crash) > 1;
   });
-  if (looping > 0) setbacks.push_back({.clue = clue_named(kInstancesLooped), .node = group.nodes[0], .a = looping});
+  if (looping > 0)
+    setbacks.push_back({.clue = clue_named(kInstancesLooped), .node = group.nodes[0], .amount = looping});
   for (const ClueLog::Track& track : run.clues.tracks())
     if (track.clue->event == calls::kTooManyConnections && track.group == &group)
       if (const auto refusals = track.during(strike.begin, strike.end); !refusals.empty())
@@ -324,7 +325,7 @@ void add_growth(const Strike& strike, const RunFacts& run, std::vector<Sighting>
     const std::vector<Sighting> setbacks = setbacks_of(group, strike, run);
     if (wanted <= before || (ready <= before && setbacks.empty())) continue;
     const Clue* clue = clue_named(ready < wanted ? kPartlyReady : kAutoscaled);
-    responses.push_back({.clue = clue, .node = group.nodes[0], .a = wanted, .b = ready});
+    responses.push_back({.clue = clue, .node = group.nodes[0], .amount = wanted, .detail = ready});
     responses.insert(responses.end(), setbacks.begin(), setbacks.end());
   }
 }

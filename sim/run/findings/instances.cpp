@@ -20,7 +20,8 @@ Interruption* open_interruption(InstanceLog::Node& node) {
 
 void interrupt(InstanceLog::Node& node, Name clue, const Record& record) {
   if (Interruption* open = open_interruption(node)) open->end = record.time;
-  node.interruptions.push_back({.cause = {clue_named(clue), record.node, record.peer, record.time, record.c},
+  const std::int64_t requests = resources::kOutOfMemory.in(record).value_or(resources::OutOfMemory()).requests;
+  node.interruptions.push_back({.cause = {clue_named(clue), record.node, record.peer, record.time, requests},
                                 .stopped = node.is_running ? Instant::max() : record.time});
 }
 
@@ -34,7 +35,8 @@ void await_restart(InstanceLog::Node& node, Name clue, const Record& record) {
 // The requests in memory account for less than half of the growth.
 bool is_leak(const Record& kill, const GroupSpec& group) {
   const ResourceSpec spec = deployment::resource_spec(group.values);
-  return spec.leak_per_request > 0 && spec.memory(2 * kill.c, 0) < static_cast<double>(kill.a);
+  const auto killed = resources::kOutOfMemory.of(kill);
+  return spec.leak_per_request > 0 && spec.memory(2 * killed.requests, 0) < static_cast<double>(killed.used_bytes);
 }
 
 // `begun` includes the part of the latest throttling that lies after `time`.
@@ -73,7 +75,7 @@ void InstanceLog::add(const Record& record) {
   if (record.kind == RecordKind::event) return add_event(node, record);
   // A sample describes the interval before it.
   if (record.kind == RecordKind::state && record.name == resources::kCpuWait.name.id())
-    node.cpu_wait.set(record.time - resources::kSampleInterval, record.a);
+    node.cpu_wait.set(record.time - resources::kSampleInterval, record.as<records::State>().value);
   const bool is_start = record.kind == RecordKind::started || record.kind == RecordKind::restarted;
   if (!is_start && record.kind != RecordKind::crashed) return;
   node.is_running = is_start;
@@ -82,7 +84,7 @@ void InstanceLog::add(const Record& record) {
   if (open == nullptr) return;
   if (!node.is_running) {
     open->stopped = std::min(open->stopped, record.time);
-    open->is_forced = static_cast<life_cycle::End>(record.c) == life_cycle::End::forced;
+    open->is_forced = record.as<records::Crashed>().end == life_cycle::End::forced;
   } else if (open->cause.clue->event != kCalledRemoved) {
     open->end = record.time;
   }
@@ -91,9 +93,9 @@ void InstanceLog::add(const Record& record) {
 void InstanceLog::add_event(Node& node, const Record& record) {
   const NameId name = record.name;
   if (name == deployment::kThrottled.id())
-    node.throttled.add(record.time, record.a);
+    node.throttled.add(record.time, field_words::word_of(resources::kThrottled.of(record).pause));
   else if (name == deployment::kScaledUp.id() || name == deployment::kScaledDown.id())
-    groups_.at(system_.group_of(record.node)).wanted.set(record.time, record.b);
+    groups_.at(system_.group_of(record.node)).wanted.set(record.time, deployment::kScaledUp.of(record).replicas);
   else if (name == deployment::kLivenessFailed.id())
     interrupt(node, node.is_running ? kLivenessKill : kKilledStarting, record);
   else if (name == deployment::kStartupFailed.id())
@@ -117,7 +119,7 @@ void InstanceLog::add_phase(Node& node, const Record& record) {
     await_restart(node, kCalledUnstarted, record);
   } else if (name == deployment::kBackingOff.id()) {
     await_restart(node, kCrashLoop, record);
-    node.interruptions.back().cause.b = 1;
+    node.interruptions.back().cause.detail = 1;
   } else if (name == deployment::kTerminating.id()) {
     interrupt(node, kCalledRemoved, record);
   } else if (!is_ready && !is_unready) {

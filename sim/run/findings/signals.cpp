@@ -71,7 +71,7 @@ void Signals::on_batch(const RecordBatch& batch) {
   auto span = batch.spans.begin();
   for (const Record& record : batch.records) {
     if (is_traffic(record.kind)) {
-      if (record.kind == delivered && record.a < healed_.nanoseconds()) follow_held_message(record);
+      if (record.kind == delivered && record.as<records::Traffic>().began < healed_) follow_held_message(record);
       continue;
     }
     for (; span != batch.spans.end() && (*span)->ended < record.time; ++span) follow_span(**span);
@@ -84,7 +84,8 @@ void Signals::on_batch(const RecordBatch& batch) {
     else if (record.kind == state)
       follow_queue(record);
     else if (record.kind == invoked && logs_[index(record.node)] != nullptr && record.peer == kNoNode)
-      requests_.set(static_cast<std::uint64_t>(record.a), {logs_[index(record.node)]->sent++});
+      requests_.set(static_cast<std::uint64_t>(record.as<records::OfOperation>().operation),
+                    {logs_[index(record.node)]->sent++});
     else if (record.kind == crashed || record.kind == paused)
       follow_stop(record);
     else if (record.kind == restarted || record.kind == resumed)
@@ -100,7 +101,7 @@ void Signals::on_finish(Instant end) {
 }
 
 void Signals::follow_fault(const Record& record, const RecordBatch& batch) {
-  const FaultVerb* verb = find_fault_verb(info_.names->text(static_cast<NameId>(record.a)));
+  const FaultVerb* verb = find_fault_verb(info_.names->text(record.as<records::Fault>().verb));
   if (verb == nullptr || record.peer == kNoNode) return;
   const auto described = std::ranges::find(batch.descriptions, record.id, &RecordBatch::Described::record);
   const FaultVictims victims =
@@ -133,7 +134,7 @@ void Signals::follow_fault(const Record& record, const RecordBatch& batch) {
 
 // A stream doubles its wait after each loss, so it can stay silent long after a partition has healed.
 void Signals::follow_held_message(const Record& delivered) {
-  const Instant sent = Instant::at(Duration::nanoseconds(delivered.a));
+  const Instant sent = delivered.as<records::Delivered>().sent;
   faults_.release(delivered.peer, delivered.node, sent, delivered.time);
   for (const Strike& cut : faults_.strikes())
     if (sent < cut.end && cut.end <= healed_ && cut.verb->impact == FaultImpact::cuts &&
@@ -169,14 +170,15 @@ void Signals::follow_return(const Record& record) {
 void Signals::follow_queue(const Record& record) {
   const Clue* clue = find_clue(record.name);
   if (clue == nullptr || clue->stage != Clue::queue) return;
-  history_.on_queue(record.node, clue, record.a, record.time);
-  if (record.a > record.b && record.a >= kLongQueue) clues_.add({clue, record.node, kNoNode, record.time, record.a});
+  const auto [length, previous, type] = record.as<records::State>();
+  history_.on_queue(record.node, clue, length, record.time);
+  if (length > previous && length >= kLongQueue) clues_.add({clue, record.node, kNoNode, record.time, length});
 }
 
 void Signals::follow_event(const Record& record, const RecordBatch& batch) {
   const NameId name = record.name;
   if (name == calls::kAttempted.id() || name == client::kRetried.id()) {
-    if (record.b > 1 && record.peer != kNoNode)
+    if (client::kRetried.of(record).attempt > 1 && record.peer != kNoNode)
       clues_.add({clue_named(client::kRetried), record.node, record.peer, record.time});
     return;
   }
@@ -184,8 +186,9 @@ void Signals::follow_event(const Record& record, const RecordBatch& batch) {
   if (name == kCheckPassed.id() || calls::is_endpoint_removal(record))
     history_.on_health(record.node, record.peer, true);
   if (name == calls::kBreakerClosed.id()) history_.on_breaker_closed(record.node, record.peer);
-  if (name == calls::kPartAnswered.id())
-    if (OpenRequest* request = requests_.find(static_cast<std::uint64_t>(record.a))) request->is_degraded = true;
+  if (const auto degraded = calls::kPartAnswered.in(record))
+    if (OpenRequest* request = requests_.find(static_cast<std::uint64_t>(degraded->operation)))
+      request->is_degraded = true;
   if (const Clue* clue = find_clue(name)) follow_clue(record, clue);
 }
 
@@ -202,9 +205,10 @@ void Signals::follow_failed_check(const Record& record, const RecordBatch& batch
 
 void Signals::follow_clue(const Record& record, const Clue* clue) {
   if (clue->counts != nullptr && !clue->counts(record)) return;
-  const bool is_outage = record.name == service::kErrorAnswered.id() && record.b != 0;
+  const bool is_outage = service::kErrorAnswered.is(record) && service::kErrorAnswered.of(record).is_outage;
   if (!is_outage) clue = history_.refined(clue, record.node, record.time);
-  Sighting seen{clue, record.node, record.peer, record.time, record.a, record.b};
+  const auto [peer, amount, detail] = record.as<ClueFields>();
+  Sighting seen{clue, record.node, peer, record.time, amount, detail};
   seen.handler = record.cause;
   clues_.add(seen);
 }

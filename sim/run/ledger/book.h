@@ -16,8 +16,12 @@
 namespace orrery::ledger {
 
 inline Write write_of(const Record& invoked) {
-  return {
-      .operation = invoked.a, .name = invoked.name, .key = invoked.b, .invoked = invoked.time, .record = invoked.id};
+  const auto request = invoked.as<records::Invoked>();
+  return {.operation = request.operation,
+          .name = invoked.name,
+          .key = request.key,
+          .invoked = invoked.time,
+          .record = invoked.id};
 }
 
 // Counts one more. Returns its entry for the caller to describe if it is the earliest of its kind, or else nullptr.

@@ -51,7 +51,7 @@ Flows::Position Flows::add(const Hop& first) {
 }
 
 void Flows::begin(const Record& invoked) {
-  Flow& flow = *add({write_of(invoked), invoked.node, invoked.node, invoked.c}).flow;
+  Flow& flow = *add({write_of(invoked), invoked.node, invoked.node, invoked.as<records::Invoked>().value}).flow;
   flow.begun = next();
   flow.acknowledged = Flow::kNever;
 }

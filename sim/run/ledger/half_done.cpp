@@ -12,8 +12,9 @@ namespace orrery::ledger {
 
 void HalfDone::opened(const Record& invoked) {
   if (!book_.topology.has_several_effects()) return;
-  requests_.set(static_cast<std::uint64_t>(invoked.a),
-                {invoked.node, invoked.node, invoked.time, invoked.a, {{invoked.node, invoked.a}}});
+  const std::int64_t operation = invoked.as<records::Invoked>().operation;
+  requests_.set(static_cast<std::uint64_t>(operation),
+                {invoked.node, invoked.node, invoked.time, operation, {{invoked.node, operation}}});
 }
 
 void HalfDone::step_began(const StepOperation& step) {
@@ -38,11 +39,12 @@ void HalfDone::step_began(const StepOperation& step) {
 
 // A request with an unknown outcome stays, because it can still arrive.
 void HalfDone::closed(const Record& outcome) {
-  Request* request = find(outcome.a);
+  const std::int64_t operation = outcome.as<records::Completed>().operation;
+  Request* request = find(operation);
   if (request == nullptr) return;
   request->is_open = false;
   if (outcome.kind != RecordKind::info && request->handlers.empty())
-    requests_.take(static_cast<std::uint64_t>(outcome.a));
+    requests_.take(static_cast<std::uint64_t>(operation));
 }
 
 // A retry can have a new idempotency key, so the key counts only where one operation makes several requests.

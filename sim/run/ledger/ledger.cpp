@@ -31,10 +31,7 @@ DataReport Ledger::report() {
   // A disk that the next restart will erase is as good as lost.
   for (const NodeState& node : book_.nodes) {
     if (!node.is_down || !world_.is_disk_condemned(node.crash.node)) continue;
-    Record restart = node.crash;
-    restart.kind = RecordKind::restarted;
-    restart.a = 0;
-    on_record(restart);
+    on_record({node.crash.time, node.crash.id, node.crash.cause, RecordKind::restarted, node.crash.node});  // no disk
   }
   book_.entries.for_each_acquired([&](const Entry& known) {
     if (!background_.is_acknowledged_above(known)) return;
@@ -77,9 +74,10 @@ void Ledger::on_record(const Record& record) {
       break;
     case RecordKind::restarted:
       book_.nodes[index(record.node)].is_down = false;
-      book_.nodes[index(record.node)].has_lost_disk |= record.a == 0;
-      if (record.a == 0) book_.nodes[index(record.node)].disk_lost = world_.now();
-      if (record.a == 0 && is_view(*book_.topology.of(record.node).group->kind)) begin_rereading(record.node, true);
+      if (record.as<records::Restarted>().has_disk) break;
+      book_.nodes[index(record.node)].has_lost_disk = true;
+      book_.nodes[index(record.node)].disk_lost = world_.now();
+      if (is_view(*book_.topology.of(record.node).group->kind)) begin_rereading(record.node, true);
       break;
     default: return;
   }
@@ -95,7 +93,7 @@ void Ledger::on_restarted(NodeId node) {
 }
 
 void Ledger::open(const Record& invoked) {
-  if (has_sagas_) sagas_.opened(invoked.a);
+  if (has_sagas_) sagas_.opened(invoked.as<records::Invoked>().operation);
   half_done_.opened(invoked);
   const Topology::Account& client = book_.topology.of(invoked.node);
   if (is_query(invoked.name) && !client.has_reads_that_write) return;
@@ -106,11 +104,12 @@ void Ledger::open(const Record& invoked) {
 }
 
 void Ledger::close(const Record& outcome) {
+  const OperationNumber operation = outcome.as<records::Completed>().operation;
   refusals_.closed(outcome);
-  if (has_sagas_) sagas_.closed(outcome.a, outcome.kind != RecordKind::info);
+  if (has_sagas_) sagas_.closed(operation, outcome.kind != RecordKind::info);
   half_done_.closed(outcome);
-  if (outcome.kind == RecordKind::ok && book_.topology.has_hops()) tracer_.acknowledged({outcome.node, outcome.a});
-  Entry* entry = book_.find({outcome.node, outcome.a});
+  if (outcome.kind == RecordKind::ok && book_.topology.has_hops()) tracer_.acknowledged({outcome.node, operation});
+  Entry* entry = book_.find({outcome.node, operation});
   if (entry == nullptr || entry->state == Entry::State::acknowledged) return;
   if (outcome.kind == RecordKind::ok) return acknowledge(*entry, outcome.id);
   entry->state = outcome.kind == RecordKind::failed ? Entry::State::failed : Entry::State::unknown;

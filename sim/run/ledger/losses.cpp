@@ -66,9 +66,8 @@ Losses::Losses(const Topology& topology) : topology_(topology), sorts_(topology.
 }
 
 void Losses::on_record(const Record& record) {
-  const NameId name = record.kind == RecordKind::crashed     ? kCrash
-                      : record.kind == RecordKind::restarted ? (record.a == 0 ? kDiskLost : kNoName)
-                                                             : record.name;
+  NameId name = record.kind == RecordKind::crashed ? kCrash : record.name;
+  if (record.kind == RecordKind::restarted) name = record.as<records::Restarted>().has_disk ? kNoName : kDiskLost;
   if (name == kNoName || !is_named_.contains(static_cast<std::uint64_t>(name))) return;
   std::vector<Record>& known = events_[{topology_.index_of(record.node), name}];
   if (known.empty() || known.back().node != record.node ||

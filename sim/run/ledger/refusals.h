@@ -24,8 +24,9 @@ class Refusals {
   // The operation that ends next got a refusal.
   void declined() { is_declined_ = true; }
   void closed(const Record& outcome) {
-    causes_.erase(outcome.a);
-    const bool has_failed = with_failure_.erase(outcome.a) > 0;
+    const std::int64_t operation = outcome.as<records::Completed>().operation;
+    causes_.erase(operation);
+    const bool has_failed = with_failure_.erase(operation) > 0;
     if (std::exchange(is_declined_, false) && !has_failed) ++counts_[outcome.node];
   }
 

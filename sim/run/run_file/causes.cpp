@@ -94,7 +94,7 @@ std::vector<Event> faults_behind(const RunFile& file, const Record& timeout, con
 
   std::vector<Event> faults;
   file.for_each_of(RecordKind::fault_began, [&](const Event& event) {
-    const FaultVerb* verb = find_fault_verb(file.name(NameId{static_cast<std::uint32_t>(event.record.a)}));
+    const FaultVerb* verb = find_fault_verb(file.name(event.record.as<records::Fault>().verb));
     if (event.record.id < timeout.id && verb != nullptr && (verb->lasting || verb->takes != nullptr))
       faults.push_back(event);
   });

@@ -42,6 +42,13 @@ constexpr Table kTables[] = {
      R"(  id INTEGER PRIMARY KEY,
   text TEXT NOT NULL)",
      ""},
+    {"event_fields", "What the columns peer, a, b and c of each event hold",
+     R"(  name INTEGER NOT NULL, -- of the event
+  word TEXT NOT NULL,    -- peer, a, b or c
+  field TEXT NOT NULL,   -- term
+  type TEXT NOT NULL,    -- integer, boolean, node, name, duration, time or place
+  PRIMARY KEY (name, field))",
+     "WITHOUT ROWID"},
     {"nodes", "Nodes of the run",
      R"(  id INTEGER PRIMARY KEY, -- from 0
   name TEXT NOT NULL,       -- server-1
@@ -225,6 +232,16 @@ constexpr View kViews[] = {
        e.a, e.b, e.c, e.details
 FROM events e JOIN kinds k ON k.id = e.kind LEFT JOIN nodes n ON n.id = e.node LEFT JOIN names w ON w.id = e.name
      LEFT JOIN nodes p ON p.id = e.peer)"},
+    {"fields", "The named fields of the nodes' events, one in each row",
+     R"(SELECT v.id, v.seconds, v.node, v.name, v.field,
+       CASE v.type WHEN 'node' THEN (SELECT name FROM nodes WHERE id = v.word)
+                   WHEN 'name' THEN (SELECT text FROM names WHERE id = v.word)
+                   WHEN 'place' THEN CASE v.field WHEN 'offset' THEN v.word / 1000 ELSE v.word % 1000 END
+                   ELSE v.word END AS value
+FROM (SELECT e.id, e.time / 1e9 AS seconds, n.name AS node, w.text AS name, f.field, f.type,
+             CASE f.word WHEN 'a' THEN e.a WHEN 'b' THEN e.b WHEN 'c' THEN e.c ELSE e.peer END AS word
+      FROM events e JOIN kinds k ON k.id = e.kind AND k.text = 'event' JOIN event_fields f ON f.name = e.name
+           JOIN names w ON w.id = e.name JOIN nodes n ON n.id = e.node) v)"},
     {"messages", "Messages that were delivered or lost",
      R"(SELECT e.id, e.a / 1e9 AS sent, e.time / 1e9 AS ended, p.name AS "from", n.name AS "to", w.text AS name,
        e.b AS bytes, CASE WHEN k.text = 'dropped' THEN r.text END AS lost, e.details

@@ -13,9 +13,9 @@ bool is_message(const Record& record) {
 }
 
 MessageUnderWay message_of(const Record& record) {
-  return {record.id,   record.cause, record.peer,
-          record.node, record.name,  Instant::nanoseconds(record.a),
-          record.time, record.b,     record.kind == RecordKind::dropped};
+  const auto [sender, sent, bytes, number] = record.as<records::Delivered>();
+  return {record.id, record.cause, sender, record.node, record.name, sent, record.time, bytes,
+          record.kind == RecordKind::dropped};
 }
 
 }  // namespace

@@ -19,7 +19,8 @@ bool has_process_changed(const RunFile& file, const Record& after, RecordId unti
 
 Instant InstanceState::restart_due() const {
   constexpr std::int64_t kDelayMax = 1'000'000'000'000;  // a damaged file can hold any number
-  return began.time + Duration::milliseconds(std::clamp<std::int64_t>(began.a, 0, kDelayMax));
+  return began.time +
+         Duration::milliseconds(std::clamp<std::int64_t>(deployment::kBackingOff.of(began).delay_ms, 0, kDelayMax));
 }
 
 std::string_view phase_text(InstancePhase phase) {
@@ -66,10 +67,10 @@ std::optional<InstanceState> instance_at(const RunFile& file, NodeId node, Recor
     if (latest.id <= state.created) continue;
     if (phase == InstancePhase::pending) {
       state.created = latest.id;
-      state.revision = latest.a;
+      state.revision = deployment::kPending.of(latest).revision;
     }
     if (phase == InstancePhase::starting) {
-      state.restarts = latest.a;
+      state.restarts = deployment::kStarting.of(latest).restarts;
       state.is_booting = !has_process_changed(file, latest, until);
     }
     if (latest.id < state.began.id) continue;

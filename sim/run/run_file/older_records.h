@@ -44,7 +44,7 @@ inline Span::End status_in(const Event& answer) {
 
 // Of a message: when it was sent. Of a timer: when it was set.
 inline Instant start_of(const Record& record) {
-  return std::clamp(Instant::nanoseconds(record.a), Instant(), record.time);
+  return std::clamp(record.as<records::Traffic>().began, Instant(), record.time);
 }
 
 }  // namespace orrery::run_file::older

@@ -13,7 +13,7 @@ void OperationRows::finish() {
 
 void OperationRows::follow(const Record& record) {
   switch (record.kind) {
-    case RecordKind::invoked: open_[{record.node, record.a}] = record; return;
+    case RecordKind::invoked: open_[{record.node, record.as<records::OfOperation>().operation}] = record; return;
     case RecordKind::ok: return end(record, "ok");
     case RecordKind::failed: return end(record, "failed");
     case RecordKind::info: return end(record, "info");
@@ -30,7 +30,7 @@ void OperationRows::follow(const Record& record) {
 }
 
 void OperationRows::end(const Record& record, std::string_view outcome) {
-  const auto open = open_.find({record.node, record.a});
+  const auto open = open_.find({record.node, record.as<records::OfOperation>().operation});
   if (open == open_.end()) return;
   write(open->second, &record, outcome);
   open_.erase(open);
@@ -41,10 +41,11 @@ void OperationRows::write(const Record& begun, const Record* ended, std::string_
   if (ended != nullptr) {
     end = static_cast<std::int64_t>(ended->id);
     took = (ended->time - begun.time).nanoseconds();
-    if (ended->kind == RecordKind::ok) result = ended->c;
+    if (ended->kind == RecordKind::ok) result = ended->as<records::Completed>().value;
   }
-  rows_.add(static_cast<std::int64_t>(begun.id)).add(end).add(std::int64_t{index(begun.node)}).add(begun.a);
-  rows_.add(static_cast<std::int64_t>(begun.name)).add(begun.b).add(begun.c).add(begun.time.nanoseconds());
+  const auto [target, operation, key, value] = begun.as<records::Invoked>();
+  rows_.add(static_cast<std::int64_t>(begun.id)).add(end).add(std::int64_t{index(begun.node)}).add(operation);
+  rows_.add(static_cast<std::int64_t>(begun.name)).add(key).add(value).add(begun.time.nanoseconds());
   rows_.add(took).add(outcome).add(result);
 }
 

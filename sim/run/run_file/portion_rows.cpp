@@ -2,6 +2,8 @@
 
 #include <optional>
 
+#include "base/core/field_values.h"
+#include "patterns/registry.h"
 #include "run/run_file/format.h"
 #include "run/tone_text.h"
 
@@ -9,6 +11,7 @@ namespace orrery::run_file {
 
 PortionRows::PortionRows(Database& database, std::size_t node_count, EventForm form)
     : names_(database, "names", 2, "INSERT OR IGNORE"),
+      fields_(database, "event_fields", 4, "INSERT OR IGNORE"),
       notes_(database, "notes(event, time, who, tone, text)", 5),
       keyframes_(database, form),
       operations_(database),
@@ -25,7 +28,16 @@ PortionRows::PortionRows(Database& database, std::size_t node_count, EventForm f
 }
 
 void PortionRows::write(const Portion& portion) {
-  for (const auto& [id, text] : portion.names) names_.add(static_cast<std::int64_t>(id)).add(text);
+  for (const auto& [id, text] : portion.names) {
+    names_.add(static_cast<std::int64_t>(id)).add(text);
+    const DomainEvent* event = find_event(id);
+    if (event == nullptr) continue;
+    for (const FieldValue& field : field_values(fields_of(*event)))
+      fields_.add(static_cast<std::int64_t>(id))
+          .add(kUndeclaredFields[field.word].name)
+          .add(field.name)
+          .add(field_type_text(field.type));
+  }
   auto timer = portion.timers.begin();
   auto details = portion.details.begin();
   for (const Record& record : portion.records) {
@@ -63,7 +75,7 @@ void PortionRows::flush() {
     blocks_->flush();
   else
     for (BulkInsert* rows : {&*events_, &*timers_}) rows->flush();
-  for (BulkInsert* rows : {&names_, &notes_}) rows->flush();
+  for (BulkInsert* rows : {&names_, &fields_, &notes_}) rows->flush();
   keyframes_.flush();
   operations_.flush();
 }

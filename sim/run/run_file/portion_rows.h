@@ -54,7 +54,7 @@ class PortionRows {
 
   std::optional<BlockWriter> blocks_;          // in a packed file
   std::optional<BulkInsert> events_, timers_;  // in any other
-  BulkInsert names_, notes_;
+  BulkInsert names_, fields_, notes_;
   KeyframeRows keyframes_;
   OperationRows operations_;
   SpanWriter spans_;

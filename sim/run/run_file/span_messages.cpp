@@ -27,7 +27,7 @@ std::optional<Event> first_between(const RunFile& file, RecordId after, RecordId
 bool is_sent_for(const RunFile& file, const Event& message, const Span& attempt) {
   if (const std::string_view operation = scalar_in(message.details, "number");
       attempt.form != Span::Form::protocol && operation == std::to_string(attempt.request))
-    return Instant::nanoseconds(message.record.a) >= attempt.began;
+    return message.record.as<records::Traffic>().began >= attempt.began;
   if (message.record.cause == attempt.began_by) return true;
   const auto cause = file.event(message.record.cause);
   return cause && cause->record.kind == RecordKind::timer_fired && cause->record.cause == attempt.began_by &&

@@ -13,7 +13,7 @@ const ShownField* NodeState::field(NameId name) const {
 }
 
 void SystemState::apply(const Record& record) {
-  if (record.kind == RecordKind::timer_fired) timers.erase(static_cast<std::uint64_t>(record.c));
+  if (record.kind == RecordKind::timer_fired) timers.erase(record.as<records::TimerFired>().number);
   if (record.node == kNoNode || is_traffic(record.kind)) return;
   NodeState& node = nodes[index(record.node)];
   switch (record.kind) {
@@ -34,7 +34,8 @@ void SystemState::apply(const Record& record) {
     case RecordKind::paused: node.paused = true; break;
     case RecordKind::resumed: node.paused = false; break;
     case RecordKind::state: {
-      const ShownField shown{record.name, record.a, ValueType{record.c}, record.id, record.time};
+      const auto state = record.as<records::State>();
+      const ShownField shown{record.name, state.value, state.type, record.id, record.time};
       const auto known = std::find_if(node.fields.begin(), node.fields.end(),
                                       [&](const ShownField& one) { return one.name == record.name; });
       if (known == node.fields.end())

@@ -182,17 +182,18 @@ class Writer::Impl {
 
   // Of a Record of this kind, the numbers that are names.
   void learn_names(const Record& record, Portion& portion) {
-    const auto learn_number = [&](std::int64_t number) { learn(NameId{static_cast<std::uint32_t>(number)}, portion); };
     learn(record.name, portion);
-    if (record.kind == RecordKind::event && record.name == life_cycle::kLinkSaturated.id()) learn_number(record.a);
     switch (record.kind) {
-      case RecordKind::dropped: return learn_number(record.c);
+      case RecordKind::event:
+        if (const auto saturated = life_cycle::kLinkSaturated.in(record)) learn(saturated->link, portion);
+        return;
+      case RecordKind::dropped: return learn(record.as<records::Dropped>().reason, portion);
       case RecordKind::fault_began:
-      case RecordKind::fault_ended: return learn_number(record.a);
+      case RecordKind::fault_ended: return learn(record.as<records::Fault>().verb, portion);
       case RecordKind::state:
-        if (ValueType{record.c} != ValueType::name) return;
-        learn_number(record.a);
-        return learn_number(record.b);
+        if (const auto state = record.as<records::State>(); state.type == ValueType::name)
+          for (const std::int64_t value : {state.value, state.previous}) learn(static_cast<NameId>(value), portion);
+        return;
       default: return;
     }
   }

@@ -62,7 +62,7 @@ void Autoscaler::decide(const Measurement& measurement) {
   if (controller_.replicas() < settings_.max)
     is_capped_ = false;
   else if (recommendation && *recommendation > settings_.max && !std::exchange(is_capped_, true))
-    deployment_.record(deployment::kScalingCapped, settings_.max, *recommendation);
+    deployment_.record(deployment::kScalingCapped, {.maximum = settings_.max, .recommended = *recommendation});
 }
 
 std::optional<int> Autoscaler::propose(const ScalingTarget& target, const Measurement& measurement) const {
@@ -108,8 +108,8 @@ void Autoscaler::scale(std::optional<int> recommendation) {
   const int current = controller_.replicas();
   const int next = decider_.decide(world_.now(), current, recommendation);
   if (next == current) return;
-  deployment_.record(next > current ? deployment::kScaledUp : deployment::kScaledDown, current, next,
-                     recommendation.value_or(next));
+  deployment_.record(next > current ? deployment::kScaledUp : deployment::kScaledDown,
+                     {.previous = current, .replicas = next, .recommended = recommendation.value_or(next)});
   controller_.set_replicas(next);
 }
 

@@ -187,7 +187,7 @@ void Container::load_policies(NodeId node) {
   const Deployment& own = deployment_of(node);
   if (own.policies(node).empty()) return;
   const RecordId cause = world_.current_event();
-  world_.record_event(node, deployment::kPoliciesLoaded, kNoNode, own.instance(node).revision);
+  world_.record_event(node, deployment::kPoliciesLoaded, {.revision = own.instance(node).revision});
   world_.configure(node, own.policies(node));
   world_.set_cause(cause);
 }
@@ -229,7 +229,7 @@ void Container::on_verdict(Prober& prober, bool is_timeout) {
   }
   world_.record_event(prober.node(),
                       probe.type == ProbeType::liveness ? deployment::kLivenessFailed : deployment::kStartupFailed,
-                      kNoNode, probe.failure_threshold, is_timeout ? 1 : 0);
+                      {.failures = probe.failure_threshold, .is_timeout = is_timeout});
   has_failed_probe_ = true;
   begin_stop(probe.grace.value_or(settings_.grace));
 }
@@ -296,7 +296,7 @@ void Container::finish(NodeId first, End how) {
   const RecordId cause = world_.current_event();
   for (const NodeId node : nodes_) {
     if (!world_.is_up(node)) continue;
-    world_.record_event(node, deployment::kSharedProcessEnded, first);
+    world_.record_event(node, deployment::kSharedProcessEnded, {.origin = first});
     world_.end_process(node, how == End::crash ? how : End::kill);
     world_.set_cause(cause);
   }
@@ -339,7 +339,7 @@ void Container::fail_with(NodeId node, Duration machine_timeout) {
   hold(node);
   lose_machine(machine_timeout);
   if (!is_alive()) return world_.end_process(nodes_.front(), End::crash);
-  world_.record_event(nodes_.front(), deployment::kMachineFailed, node);
+  world_.record_event(nodes_.front(), deployment::kMachineFailed, {.origin = node});
   finish(nodes_.front(), End::crash);
 }
 

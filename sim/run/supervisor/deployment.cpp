@@ -49,10 +49,6 @@ deployment::Lifecycle Deployment::settings(NodeId node) const {
 void Deployment::create(NodeId node, int revision) { places_[position(node)].pod->create(revision); }
 void Deployment::remove(NodeId node) { places_[position(node)].pod->remove(); }
 
-void Deployment::record(const DomainEvent& event, std::int64_t a, std::int64_t b, std::int64_t c) {
-  world_.record_event(group_.nodes.front(), event, kNoNode, a, b, c);
-}
-
 void Deployment::renew(NodeId node, int revision) {
   const Instant now = world_.now();
   instances_[position(node)] = {
@@ -85,14 +81,17 @@ void Deployment::notify(NodeId node) {
 }
 
 void Deployment::record_phase(const Instance& instance, Duration backoff) {
-  const auto record = [&](std::int64_t a = 0, std::int64_t b = 0) {
-    world_.record_event(instance.node, event_of(instance.phase), kNoNode, a, b);
-  };
+  const NodeId node = instance.node;
   switch (instance.phase) {
-    case Phase::pending: return record(instance.revision);
-    case Phase::starting: return record(instance.restarts);
-    case Phase::backing_off: return record(backoff / Duration::milliseconds(1), instance.restarts);
-    default: return record();
+    case Phase::vacant: return world_.record_event(node, deployment::kVacant);
+    case Phase::pending: return world_.record_event(node, deployment::kPending, {.revision = instance.revision});
+    case Phase::starting: return world_.record_event(node, deployment::kStarting, {.restarts = instance.restarts});
+    case Phase::ready: return world_.record_event(node, deployment::kReady);
+    case Phase::not_ready: return world_.record_event(node, deployment::kNotReady);
+    case Phase::backing_off:
+      return world_.record_event(node, deployment::kBackingOff,
+                                 {.delay_ms = backoff / Duration::milliseconds(1), .restarts = instance.restarts});
+    case Phase::terminating: return world_.record_event(node, deployment::kTerminating);
   }
 }
 
@@ -147,8 +146,8 @@ void Deployment::set_listed(NodeId node, bool is_listed) {
   if (endpoints_.is_listed[position(node)] == is_listed) return;
   endpoints_.is_listed[position(node)] = is_listed;
   ++endpoints_.version;
-  world_.record_event(node, is_listed ? deployment::kListed : deployment::kUnlisted, kNoNode,
-                      std::count(endpoints_.is_listed.begin(), endpoints_.is_listed.end(), true));
+  world_.record_event(node, is_listed ? deployment::kListed : deployment::kUnlisted,
+                      {.listed = std::count(endpoints_.is_listed.begin(), endpoints_.is_listed.end(), true)});
 }
 
 }  // namespace orrery::supervisor

@@ -3,17 +3,15 @@
 
 #include <optional>
 #include <span>
+#include <type_traits>
 #include <vector>
 
 #include "base/core/endpoint_list.h"
 #include "base/core/observed.h"
+#include "engine/world.h"
 #include "parts/deployment/lifecycle_settings.h"
 #include "parts/kit/system_graph.h"
 #include "run/supervisor/instance.h"
-
-namespace orrery {
-class World;
-}
 
 namespace orrery::supervisor {
 
@@ -59,7 +57,10 @@ class Deployment {
   // It must outlive the run.
   void add_listener(InstanceListener& listener) { listeners_.push_back(&listener); }
   // Records an event about the whole group. It is the cause of what the caller does next.
-  void record(const DomainEvent& event, std::int64_t a = 0, std::int64_t b = 0, std::int64_t c = 0);
+  template <class Fields>
+  void record(const EventOf<Fields>& event, const std::type_identity_t<Fields>& fields = {}) {
+    world_.record_event(group_.nodes.front(), event, fields);
+  }
 
  private:
   friend class Container;

@@ -100,7 +100,7 @@ void Prober::finish(Result result) {
                         result == Result::timeout   ? deployment::kProbeTimedOut
                         : result == Result::refusal ? deployment::kProbeRefused
                                                     : deployment::kProbeFailed,
-                        kNoNode, static_cast<std::int64_t>(settings_.type));
+                        {.probe = settings_.type});
   if (verdict_.add(result == Result::success)) container_.on_verdict(*this, result == Result::timeout);
 }
 

@@ -47,7 +47,7 @@ void ReplicaController::set_revision(int revision, std::function<void()> on_end)
   is_rolling_ = true;
   on_end_ = std::move(on_end);
   last_status_ = status();
-  deployment_.record(deployment::kRolloutBegan, revision);
+  deployment_.record(deployment::kRolloutBegan, {.revision = revision});
   restart_deadline();
   reconcile();
 }
@@ -174,7 +174,7 @@ void ReplicaController::track_progress() {
       return one.phase != Phase::vacant && one.revision != revision() && !deployment_.is_held(one.node);
     };
     if (std::ranges::any_of(deployment_.instances(), is_old)) return;
-    deployment_.record(deployment::kRolloutCompleted, revision());
+    deployment_.record(deployment::kRolloutCompleted, {.revision = revision()});
     end_rollout();
   } else if (now.updated > before.updated || now.old < before.old || now.ready > before.ready ||
              now.available > before.available) {
@@ -185,7 +185,7 @@ void ReplicaController::track_progress() {
 // As in Kubernetes, a missed deadline is only reported. The rollout goes on if it can.
 void ReplicaController::restart_deadline() {
   world_.schedule(world_.now() + deployment::progress_deadline(settings_), [this, deadline = ++deadlines_] {
-    if (deadline == deadlines_) deployment_.record(deployment::kRolloutStalled, revision());
+    if (deadline == deadlines_) deployment_.record(deployment::kRolloutStalled, {.revision = revision()});
   });
 }
 

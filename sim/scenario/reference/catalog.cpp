@@ -44,8 +44,10 @@ class CatalogBuilder {
     entries_[Category::invariant] = invariant_entries();
     add_settings(call_policies, kCallOwner);
     for (const FaultVerb& fault : general_verbs()) add_fault(fault, {});
-    for (const DomainEvent& event : life_cycle::kEvents) add(Category::event, event.text(), phrase_outline(event.told));
-    for (const DomainEvent& event : deployment::kEvents) add(Category::event, event.text(), phrase_outline(event.told));
+    for (const DomainEvent& event : life_cycle::kEvents)
+      add(Category::event, event.text(), phrase_outline(event.told, fields_of(event)));
+    for (const DomainEvent& event : deployment::kEvents)
+      add(Category::event, event.text(), phrase_outline(event.told, fields_of(event)));
     for (const Pattern* pattern : patterns()) add_pattern(*pattern);
     for (const Preset& preset : presets()) add_preset(preset);
     for (const Metric* metric : metrics()) add(Category::metric, metric->name, metric->help);
@@ -114,7 +116,7 @@ class CatalogBuilder {
       if (setting.path.ends_with("like"))
         add(Category::setting, setting.path, setting_help(setting), kind.pattern, kind.name);
     for (const DomainEvent& event : kind.events)
-      add(Category::event, event.text(), phrase_outline(event.told), kind.pattern, kind.name);
+      add(Category::event, event.text(), phrase_outline(event.told, fields_of(event)), kind.pattern, kind.name);
     for (const Field& field : kind.fields)
       add(Category::field, field.text(), "Part of a node's state, shown by `orrery state` and in the window",
           kind.pattern, kind.name);

@@ -61,7 +61,7 @@ std::string annotated_help(const Parameter& setting, std::string type, bool is_r
   return fmt::format("{} [{}]", setting.help, type);
 }
 
-std::string placeholder(std::string_view gap) {
+std::string placeholder(std::string_view gap, const FieldList& fields) {
   std::vector<std::string_view> choices;
   for (std::size_t bar = gap.find('|'); bar != std::string_view::npos; bar = gap.find('|')) {
     gap.remove_prefix(bar + 1);
@@ -70,7 +70,9 @@ std::string placeholder(std::string_view gap) {
   if (choices.size() == 1) return std::string(choices.front());
   if (!choices.empty()) return fmt::format("({})", fmt::join(choices, " | "));
   if (gap == "s") return "s";
-  if (gap == "peer" || gap == "next" || gap == "from") return "NODE";
+  const FieldType type = find_field(fields, gap).value_or(FieldValue()).type;
+  if (type == FieldType::node || gap == "from") return "NODE";
+  if (type == FieldType::duration) return "DURATION";
   if (gap == "link") return "LINK";
   if (gap == "on") return "GROUP";
   if (gap == "waited" || gap == "unanswered" || gap.ends_with(":ms") || gap.ends_with(":ns")) return "DURATION";
@@ -124,18 +126,24 @@ std::string_view unit_help(MetricUnit unit) {
   return {};
 }
 
-std::string phrase_outline(std::string_view phrase) {
+std::string phrase_outline(std::string_view phrase, const FieldList& fields) {
   std::string text;
   for (std::size_t open = phrase.find('{'); open != std::string_view::npos; open = phrase.find('{')) {
     const std::size_t close = phrase.find('}', open);
     ORRERY_CHECK(close != std::string_view::npos, "every placeholder of a phrase to be closed");
     text += phrase.substr(0, open);
-    text += placeholder(phrase.substr(open + 1, close - open - 1));
+    text += placeholder(phrase.substr(open + 1, close - open - 1), fields);
     phrase.remove_prefix(close + 1);
   }
   text += phrase;
   std::erase_if(text, [](char c) { return c == '[' || c == ']'; });
   return text;
+}
+
+std::string field_names(const DomainEvent& event) {
+  std::vector<std::string_view> names;
+  for (const FieldValue& field : field_values(fields_of(event))) names.push_back(field.name);
+  return fmt::format("{}", fmt::join(names, ", "));
 }
 
 }  // namespace orrery::reference

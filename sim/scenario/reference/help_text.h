@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/core/field_values.h"
 #include "base/core/parameters.h"
 #include "engine/faults/fault.h"
 #include "parts/kit/metric.h"
@@ -21,6 +22,8 @@ std::string_view duration_help(const FaultVerb& fault);
 // "a duration"
 std::string_view unit_help(MetricUnit unit);
 // A narration phrase (parts/kit/phrase_text.h) with placeholders: "has (joined | left) the ring, which has N nodes".
-std::string phrase_outline(std::string_view phrase);
+std::string phrase_outline(std::string_view phrase, const FieldList& fields = kUndeclaredFields);
+// "member, generation, partition, offset"
+std::string field_names(const DomainEvent& event);
 
 }  // namespace orrery::reference

@@ -46,7 +46,7 @@ std::uint64_t EventKinds::of(const Record& record) const {
     case RecordKind::state:
       if (name != kRoleField.id()) return 0;
       sort = 6;
-      name = NameId{static_cast<std::uint32_t>(record.a)};
+      name = NameId{static_cast<std::uint32_t>(record.as<records::State>().value)};
       break;
     default: return 0;
   }

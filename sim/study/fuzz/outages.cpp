@@ -104,7 +104,8 @@ void Outages::on_record(const Record& record) {
   NodeState& node = nodes_[index(record.node)];
   if (record.kind == RecordKind::state || record.kind == RecordKind::restarted) {
     node.is_in_charge = record.kind == RecordKind::state &&
-                        record.a == static_cast<std::int64_t>(name_id(role_in_charge(scenario_.groups[group])));
+                        record.as<records::State>().value ==
+                            static_cast<std::int64_t>(name_id(role_in_charge(scenario_.groups[group])));
     node.seen.clear();
   }
   if (now > next_ + timeout_.length * (is_chase_ ? 3 : 1)) choose_victims(now);

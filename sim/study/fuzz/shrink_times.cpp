@@ -112,8 +112,8 @@ std::optional<Sighting> event_before(Trials& trials, Duration at) {
         if (record.kind == RecordKind::event && kind != 0)
           latest[index(record.node)] = {kind, record.time.since_start()};
         if (record.kind == RecordKind::fault_began && record.time == Instant::at(at) && !found &&
-            index(record.peer) < latest.size())
-          found = latest[index(record.peer)];
+            index(record.as<records::Fault>().first_hit) < latest.size())
+          found = latest[index(record.as<records::Fault>().first_hit)];
       },
       [&] {
         if (found && found->kind != 0) journal.write(nlohmann::json{found->kind, found->time.nanoseconds()}.dump());

@@ -44,7 +44,7 @@ class MomentWatch final : public Sink {
       add(record.node, record, source);
     } else if (record.kind == RecordKind::delivered && is_response(record)) {
       add(record.node, record, source);
-      add(record.peer, record, source);
+      add(record.as<records::Delivered>().sender, record, source);
     }
   }
 
@@ -85,7 +85,8 @@ class MomentWatch final : public Sink {
 
   // It goes against a link that carries work. That leaves out replication, and the heartbeats of a coordinator.
   bool is_response(const Record& delivery) const {
-    const GroupSpec *receiver = system_.group_of(delivery.node), *sender = system_.group_of(delivery.peer);
+    const GroupSpec* receiver = system_.group_of(delivery.node);
+    const GroupSpec* sender = system_.group_of(delivery.as<records::Delivered>().sender);
     return receiver != nullptr && sender != nullptr && std::ranges::any_of(receiver->links, [&](const Link& link) {
              return link.to == sender && !is_for_coordination(link);
            });
@@ -95,7 +96,7 @@ class MomentWatch final : public Sink {
     const GroupSpec* group = system_.group_of(node);
     if (group == nullptr || is_follower(node)) return;
     const bool is_message = record.kind == RecordKind::delivered;
-    const GroupSpec* sender = is_message ? system_.group_of(record.peer) : nullptr;
+    const GroupSpec* sender = is_message ? system_.group_of(record.as<records::Delivered>().sender) : nullptr;
     if (!seen_.emplace(group, source, kinds_.of(record), sender).second) return;
 
     found_[{source, group->name}].push_back(

@@ -69,8 +69,8 @@ class RequestTrails final : public Sink {
   void follow(const Record& record, const RecordBatch& batch) {
     causes_.push_back(record.cause);
     if (is_of_operation(record.kind)) follow_operation(record);
-    if (record.kind == RecordKind::event && record.name == service::kEffectApplied.id() && trails_.contains(record.a))
-      trails_[record.a].effects.push_back(visit(record.node, record.time));
+    if (const auto effect = service::kEffectApplied.in(record); effect && trails_.contains(effect->operation))
+      trails_[effect->operation].effects.push_back(visit(record.node, record.time));
     if (follows_calls_ && record.kind == RecordKind::delivered && record.name == ServiceCall::name.id()) {
       const auto found = std::ranges::lower_bound(batch.descriptions, record.id, {}, &RecordBatch::Described::record);
       if (found != batch.descriptions.end() && found->record == record.id) name_own_call(record, found->description);
@@ -78,12 +78,12 @@ class RequestTrails final : public Sink {
   }
 
   void follow_operation(const Record& record) {
-    RequestTrail& trail = trails_[record.a];
+    RequestTrail& trail = trails_[record.as<records::OfOperation>().operation];
     (record.kind == RecordKind::invoked ? trail.invoked : trail.ended) = record;
     if (const auto read = ages_.follow(record)) trail.staleness = read->age;
     if (record.kind != RecordKind::invoked) return;
     trail.name = fmt::format("{}'s {} of key {} (invoked at {})", name_of(record.node), info_.names->text(record.name),
-                             record.b, kTurnClock.text(record.time));
+                             record.as<records::Invoked>().key, kTurnClock.text(record.time));
   }
 
   // In the call log, a call that a node makes on its own has neither a request nor a key.
@@ -92,8 +92,8 @@ class RequestTrails final : public Sink {
     RequestTrail& trail = trails_[number];
     handlers_[delivered.id] = number;
     if (trail.name.empty())
-      trail.name = fmt::format("{}'s own {} of key {}", name_of(delivered.peer), call.value_of("operation"),
-                               call.value_of("key"));
+      trail.name = fmt::format("{}'s own {} of key {}", name_of(delivered.as<records::Delivered>().sender),
+                               call.value_of("operation"), call.value_of("key"));
   }
 
   void follow(const Span& span) {
@@ -169,7 +169,8 @@ RequestEvidence latency_evidence(const RequestTrail& trail, const MissedBound& b
 
 RequestEvidence staleness_evidence(const RequestTrail& trail, const MissedBound& bound) {
   if (!bound.is_exceeded || !bound.counts(trail) || trail.staleness == Duration()) return {};
-  return {fmt::format("returned version {}, which was {} out of date", trail.ended.b, to_text(trail.staleness)),
+  return {fmt::format("returned version {}, which was {} out of date", trail.ended.as<records::Completed>().version,
+                      to_text(trail.staleness)),
           trail.staleness.nanoseconds()};
 }
 
@@ -196,7 +197,7 @@ RequestEvidence call_evidence(const RequestTrail& trail, const MissedBound& boun
   const int read = trail.invoked.name == client_history::kGet.id() ? 1 : 0;
   if (bound.is_exceeded) return {count == 0 ? "" : "reached " + list, 2 * count + read};
   // The calls of a step's own operation count for the request behind it.
-  if (trail.invoked.node == kNoNode || trail.invoked.peer != kNoNode ||
+  if (trail.invoked.node == kNoNode || trail.invoked.as<records::Invoked>().target != kNoNode ||
       !bound.query.window.contains(trail.invoked.time))
     return {};
   // The window may have cut off the calls of a request that outlasts it.

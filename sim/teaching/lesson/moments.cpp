@@ -152,7 +152,8 @@ std::vector<Moment> RunView::matches(const YamlNode& node) const {
     std::erase_if(found, [&](const Moment& match) {
       if (match.event == nullptr) return true;
       const Record& record = match.event->record;
-      return std::ranges::count(wanted, record.node == kNoNode ? record.peer : record.node) == 0;
+      const NodeId subject = record.node == kNoNode ? record.as<records::Fault>().first_hit : record.node;
+      return std::ranges::count(wanted, subject) == 0;
     });
   }
   if (const YamlNode* after = child(node, "after")) {

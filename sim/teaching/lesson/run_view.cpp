@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "base/core/value_text.h"
+#include "patterns/registry.h"
 #include "run/run_file/event_text.h"
 #include "run/state_text.h"
 #include "run/text_table.h"
@@ -23,21 +24,28 @@ void add_operation(Properties& known, const RecordedRun& run, const Record& reco
   known.emplace_back("operation", Value{std::string(run.file.name(operation.name))});
   known.emplace_back("number", count_value(operation.number));
   known.emplace_back("key", count_value(operation.key));
-  known.emplace_back("value", count_value(record.c));
+  known.emplace_back("value", count_value(record.kind == RecordKind::invoked ? record.as<records::Invoked>().value
+                                                                             : record.as<records::Completed>().value));
   known.emplace_back("outcome", Value{is_ok || operation.outcome == "failed" ? operation.outcome : "unknown"});
   if (operation.took) known.emplace_back("latency", duration_value(*operation.took));
   if (operation.ended && is_ok)
-    known.emplace_back("version", count_value(run.events.at(number(*operation.ended) - 1).record.b));
+    known.emplace_back(
+        "version", count_value(run.events.at(number(*operation.ended) - 1).record.as<records::Completed>().version));
 }
 
 Properties properties_of(const RecordedRun& run, const run_file::Event& event) {
   const Record& record = event.record;
-  Properties known{{"a", count_value(record.a)}, {"b", count_value(record.b)}, {"c", count_value(record.c)}};
+  const auto [peer, a, b, c] = record.words();
+  Properties known{{"a", count_value(a)}, {"b", count_value(b)}, {"c", count_value(c)}};
   const NodeId node = record.node == kNoNode ? record.peer : record.node;  // a fault's is the first that it hit
   if (node != kNoNode) known.emplace_back("node", Value{std::string(run.file.node_name(node))});
   if (record.peer != kNoNode) known.emplace_back("peer", Value{std::string(run.file.node_name(record.peer))});
-  if (record.kind == RecordKind::state)
-    known.emplace_back("value", literal_value(state_text(run.file.info(), record.a, static_cast<ValueType>(record.c))));
+  if (record.kind == RecordKind::state) known.emplace_back("value", literal_value(state_text(run.file.info(), record)));
+  if (record.kind == RecordKind::event)
+    for (const FieldValue& field : field_values(fields_of(record), record.words()))
+      known.emplace_back(field.name, field.type == FieldType::integer || field.type == FieldType::place
+                                         ? count_value(field.value)
+                                         : literal_value(field_text(run.file.info(), field)));
   if (run.operation_of.contains(record.id)) add_operation(known, run, record);
   const Description description = event.description();
   for (const auto& [name, said] : description.items()) known.emplace_back(name, literal_value(said));

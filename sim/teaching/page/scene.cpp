@@ -105,7 +105,7 @@ void SceneWriter::add_stop(const lesson::Scene& scene, const std::vector<scene::
       overlay.hops = {{.ends = marked.id,
                        .from = marked.peer,
                        .to = marked.node,
-                       .sent = Instant::nanoseconds(marked.a),
+                       .sent = marked.as<records::Traffic>().began,
                        .arrives = marked.time,
                        .hasFailed = marked.kind == RecordKind::dropped}};
     else

@@ -105,7 +105,7 @@ void ContentReader::refresh() {
   generic_->feed.read_all([&](const run_file::Event& event) {
     const Record& record = event.record;
     if (record.name == life_cycle::kLinkSaturated.id() || record.name == life_cycle::kLinkRecovered.id())
-      generic_->links[std::string(file_.name(NameId{static_cast<std::uint32_t>(record.a)}))].push_back(record);
+      generic_->links[std::string(file_.name(life_cycle::kLinkSaturated.of(record).link))].push_back(record);
     generic_->tallies[{record.node, record.name}].push_back(record.id);
   });
   for (const auto& contributor : contributors_) contributor->refresh();

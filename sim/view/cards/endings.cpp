@@ -64,7 +64,8 @@ RequestDecoder::RequestDecoder(const run_file::RunFile& file, RecordId after, Re
   constexpr std::size_t kPage = 256;
   for (RecordId read = after; read < last;) {
     const auto page = file.events_of(RecordKind::event, calls::kPartAnswered.id(), next(read), kPage);
-    for (const run_file::Event& event : page) degraded_.emplace(event.record.node, event.record.a);
+    for (const run_file::Event& event : page)
+      degraded_.emplace(event.record.node, calls::kPartAnswered.of(event.record).operation);
     read = page.size() == kPage ? page.back().record.id : last;
   }
 }

@@ -217,8 +217,9 @@ class DeploymentCards {
                                return instance(node).created > stalled;
                              });
     say(Condition::Rank::fault,
-        has_stalled ? fmt::format("The rollout of {} has stalled", group_.name)
-                    : fmt::format("{} rolls out revision {}", group_.name, rollout_.a),
+        has_stalled
+            ? fmt::format("The rollout of {} has stalled", group_.name)
+            : fmt::format("{} rolls out revision {}", group_.name, deployment::kRolloutBegan.of(rollout_).revision),
         Fact::fault);
   }
 

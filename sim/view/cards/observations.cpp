@@ -10,6 +10,16 @@
 
 namespace orrery::scene {
 
+namespace {
+
+// The second number of an observed event, such as its attempt.
+struct Detailed {
+  std::int64_t detail = 0;
+  ORRERY_FIELDS(_, _, detail, _);
+};
+
+}  // namespace
+
 std::string_view detail_of(const run_file::Event& event, std::string_view key) {
   return run_file::scalar_in(event.details, key);
 }
@@ -35,9 +45,11 @@ std::span<const Observation> ObservationReader::block(std::uint64_t number) {
     if (record.kind == RecordKind::delivered || record.kind == RecordKind::dropped)
       decode_message(one, found);
     else if (record.kind == RecordKind::event)
-      found.push_back({record.id, record.time, event, record.node, record.peer, record.b, record.name});
+      found.push_back(
+          {record.id, record.time, event, record.node, record.peer, record.as<Detailed>().detail, record.name});
     else if (record.kind == RecordKind::state && record.name == service::kBusyWorkers.id())
-      found.push_back({record.id, record.time, workers, record.node, kNoNode, record.a, record.name, record.b});
+      found.push_back({record.id, record.time, workers, record.node, kNoNode, record.as<records::State>().value,
+                       record.name, record.as<records::State>().previous});
   }
   return blocks_[number] = std::move(found);
 }

@@ -40,7 +40,7 @@ double recent_mean(const CardInput& input, NodeId node, const Field& field, Inst
        input.file.latest_of(RecordKind::state, field.id(), node, input.activity.last, kSamplesMax)) {
     if (reached <= from || sample.time < input.state(node).since) break;
     const Instant begin = std::clamp(sample.time - resources::kSampleInterval, from, reached);
-    sum += static_cast<double>(sample.a) * (reached - begin).seconds();
+    sum += static_cast<double>(sample.as<records::State>().value) * (reached - begin).seconds();
     reached = begin;
   }
   return reached < until ? sum / (until - reached).seconds() : static_cast<double>(present_value(input, node, field));

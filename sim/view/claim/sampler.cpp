@@ -129,8 +129,10 @@ class TrailingSampler final : public Sink {
 
   bool is_of_other_operation(const Record& record) {
     if (query_.operation == kNoName || !is_of_operation(record.kind)) return false;
-    if (record.kind != RecordKind::invoked) return other_operations_.erase(record.a) > 0;
-    return record.name != query_.operation && other_operations_.insert(record.a).second;
+    if (record.kind != RecordKind::invoked)
+      return other_operations_.erase(record.as<records::OfOperation>().operation) > 0;
+    return record.name != query_.operation &&
+           other_operations_.insert(record.as<records::OfOperation>().operation).second;
   }
 
   // The headline and the lines tell of the same requests, so they must be counted alike.
@@ -223,11 +225,12 @@ class TrailingSampler final : public Sink {
   double count_overdue(std::span<const Record> records, Instant now) {
     for (const Record& record : records) {
       if (record.kind == RecordKind::invoked) {
-        if (const auto due = due_of(record)) dues_[{record.node, record.a}] = *due;
+        if (const auto due = due_of(record)) dues_[{record.node, record.as<records::OfOperation>().operation}] = *due;
       } else if (record.kind == RecordKind::crashed) {
         std::erase_if(dues_, [&](const auto& one) { return one.first.first == record.node; });
       } else if (ends_operation(record.kind)) {
-        if (const auto open = dues_.extract({record.node, record.a}); open && open.mapped() < record.time)
+        if (const auto open = dues_.extract({record.node, record.as<records::OfOperation>().operation});
+            open && open.mapped() < record.time)
           late_ends_.push_back({open.mapped(), record.time, record.kind == RecordKind::ok});
       }
     }

@@ -90,7 +90,8 @@ class EventWriter {
     add(record.peer == kNoNode ? 0 : index(record.peer) + 1);
     add(record.cause == kNoCause ? 0
                                  : static_cast<std::uint64_t>(record.id) - static_cast<std::uint64_t>(record.cause));
-    if (is_traffic(record.kind)) add(static_cast<std::uint64_t>(record.time.nanoseconds() - record.a));
+    if (is_traffic(record.kind))
+      add(static_cast<std::uint64_t>((record.time - record.as<records::Traffic>().began).nanoseconds()));
     add(text_of(event));
   }
 
@@ -116,7 +117,7 @@ class EventWriter {
       std::optional<run_file::Event> cause;
       look = run_file::look_of(event, [&](RecordId id) { return (cause = file_.event(id)) ? &*cause : nullptr; });
       refuses = run_file::is_refusal(event);
-      if (record.kind == RecordKind::dropped) reason = NameId{static_cast<std::uint32_t>(record.c)};
+      if (record.kind == RecordKind::dropped) reason = record.as<records::Dropped>().reason;
     }
     const auto [known, is_new] =
         known_kinds_.try_emplace({record.kind, record.name, look, refuses, reason}, kinds_.size());
@@ -139,7 +140,7 @@ class EventWriter {
     const Record& record = event.record;
     std::string text;
     if (record.kind == RecordKind::state)
-      text = state_text(file_.info(), record.a, ValueType{record.c});
+      text = state_text(file_.info(), record);
     else if (!source_.is_long() || told_.contains(record.id))
       text = (record.kind == RecordKind::timer_fired ? view::proseOf(file_, teller_, event) : teller_.tell(event)).text;
     else

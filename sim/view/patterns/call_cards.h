@@ -61,7 +61,7 @@ inline RecordId first_crash(const RunInput& input, const GroupSpec& group, Recor
     if (fault.began <= now && std::ranges::find_first_of(fault.hit, group.nodes) == fault.hit.end()) return now;
   for (const run_file::Event& crash : input.file.events_of(RecordKind::crashed, kNoName, RecordId{1}, kSearched))
     if (std::ranges::binary_search(group.nodes, crash.record.node) &&
-        static_cast<life_cycle::End>(crash.record.c) != life_cycle::End::stop)
+        crash.record.as<records::Crashed>().end != life_cycle::End::stop)
       return std::min(crash.record.id, now);
   return now;
 }

@@ -105,7 +105,9 @@ class RequestPath final : public Contributor {
       for (const NodeId node : group.nodes)
         for (const run_file::Event& change : input_.file.latest_of(RecordKind::event, strangler::kRouteSet.id(), node,
                                                                    frame.event, group.values.calls().size()))
-          if (change.record.b == 0 || change.record.b == strangler::kAll) latest = std::max(latest, change.record.time);
+          if (const auto route = strangler::kRouteSet.of(change.record);
+              route.share == 0 || route.share == strangler::kAll)
+            latest = std::max(latest, change.record.time);
     }
     return latest;
   }

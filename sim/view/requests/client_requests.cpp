@@ -45,7 +45,7 @@ std::vector<Access> ClientRequests::history_of(const Access& request) const {
     const NameId name = one.invoked.name;
     const bool has_key = one.is_read() ? name == client_history::kGet.id() : name != client_history::kCreate.id();
     if (one.invoked.id == request.invoked.id ||
-        (has_key && one.invoked.b == request.invoked.b && store_of(one.invoked.node) == store_of(request.invoked.node)))
+        (has_key && one.key() == request.key() && store_of(one.invoked.node) == store_of(request.invoked.node)))
       history.push_back(one);
   }
   return history;

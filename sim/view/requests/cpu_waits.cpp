@@ -16,7 +16,8 @@ std::optional<Record> work_timer(const run_file::RunFile& file, NodeId node, con
   for (auto event = file.event(file.last_until(work.to)); event && event->record.time == work.to;
        event = file.event(RecordId{number(event->record.id) - 1})) {
     const Record& fired = event->record;
-    if (fired.kind != RecordKind::timer_fired || fired.node != node || fired.a != work.from.nanoseconds()) continue;
+    if (fired.kind != RecordKind::timer_fired || fired.node != node || fired.as<records::TimerFired>().set != work.from)
+      continue;
     const auto resumed = file.latest_of(RecordKind::resumed, kNoName, node, fired.id, 1);
     return resumed.empty() || resumed[0].record.id < fired.cause ? std::optional(fired) : std::nullopt;
   }
@@ -26,7 +27,7 @@ std::optional<Record> work_timer(const run_file::RunFile& file, NodeId node, con
 // How much later a timer fired than it was first due.
 Duration lateness_of(const run_file::RunFile& file, const Record& fired) {
   for (const TimerChange& change : file.timer_changes(fired.cause, next(fired.cause)))
-    if (change.number == static_cast<std::uint64_t>(fired.c)) return fired.time - change.due.value_or(fired.time);
+    if (change.number == fired.as<records::TimerFired>().number) return fired.time - change.due.value_or(fired.time);
   return {};
 }
 
@@ -53,7 +54,7 @@ std::vector<Bar> with_cpu_waits(const run_file::RunFile& file, NodeId node, Bar 
   Instant reached = work.from;
   for (const auto& [stop, details] : stops) {
     const Instant from = std::max(stop.time, reached);
-    const Instant to = stop.time + std::clamp(Duration::nanoseconds(stop.a), Duration(), work.to - stop.time);
+    const Instant to = stop.time + std::clamp(resources::kThrottled.of(stop).pause, Duration(), work.to - stop.time);
     if (to <= from) continue;
     if (to - from > lost + negligible) break;
     bars.push_back(piece_of(work, reached, from, "works", work.ink));

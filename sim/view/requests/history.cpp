@@ -24,7 +24,7 @@ std::int64_t wrapped_difference(std::int64_t a, std::int64_t b) {
 // What the key must have held before the operation.
 std::optional<std::int64_t> value_seen(const Access& access) {
   if (!access.is_ok() || is_put(access)) return std::nullopt;
-  return is_add(access) ? wrapped_difference(access.ended.c, access.invoked.c) : access.ended.c;
+  return is_add(access) ? wrapped_difference(access.result(), access.argument()) : access.result();
 }
 
 class OrderSearch {
@@ -44,7 +44,7 @@ class OrderSearch {
       if (std::ranges::any_of(part_, [&](std::size_t i) { return history_[i].precedes(next) && is_left(i); })) continue;
       if (const auto seen = value_seen(next); seen && !can_become(held, *seen, next)) continue;
       order_.push_back(position);
-      if (extend(next.value().value_or(wrapped_sum(held, next.invoked.c)))) return true;
+      if (extend(next.value().value_or(wrapped_sum(held, next.argument())))) return true;
       order_.pop_back();
     }
     return false;
@@ -63,8 +63,8 @@ class OrderSearch {
       if (write.is_read() || write.has_failed() || std::ranges::any_of(order_, is_after_write)) continue;
       if (write.value() && std::ranges::count(part_, i) > 0) continue;
       if (is_put(write)) bases.push_back(write.value().value_or(0));
-      std::int64_t& bound = write.invoked.c < 0 ? least : most;
-      if (is_add(write)) bound = wrapped_sum(bound, write.invoked.c);
+      std::int64_t& bound = write.argument() < 0 ? least : most;
+      if (is_add(write)) bound = wrapped_sum(bound, write.argument());
     }
     return std::ranges::any_of(bases, [&](std::int64_t base) {
       return least <= wrapped_difference(seen, base) && wrapped_difference(seen, base) <= most;
@@ -131,8 +131,8 @@ class AnomalySearch {
 bool Access::is_read() const { return is_query(invoked.name); }
 
 std::optional<std::int64_t> Access::value() const {
-  if (is_put(*this)) return is_delete(*this) ? 0 : invoked.c;
-  return is_ok() ? std::optional(ended.c) : std::nullopt;
+  if (is_put(*this)) return is_delete(*this) ? 0 : argument();
+  return is_ok() ? std::optional(result()) : std::nullopt;
 }
 
 bool is_of_register(History history) {

@@ -21,7 +21,11 @@ struct Access {
   bool is_ok() const { return ended.kind == RecordKind::ok; }
   bool has_failed() const { return ended.kind == RecordKind::failed; }
   bool is_read() const;
-  std::int64_t version() const { return ended.b; }
+  std::int64_t operation() const { return invoked.as<records::Invoked>().operation; }
+  std::int64_t key() const { return invoked.as<records::Invoked>().key; }
+  std::int64_t argument() const { return invoked.as<records::Invoked>().value; }
+  std::int64_t result() const { return ended.as<records::Completed>().value; }
+  std::int64_t version() const { return ended.as<records::Completed>().version; }
   // What the key holds after it. Nothing if it does not tell.
   std::optional<std::int64_t> value() const;
   // Without a response, a write can take effect at any later time.

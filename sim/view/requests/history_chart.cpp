@@ -46,7 +46,7 @@ class HistoryCharter {
   }
 
   Chart make() {
-    Chart chart{.title = fmt::format("History of key {}", own().invoked.b), .is_ordinal = true};
+    Chart chart{.title = fmt::format("History of key {}", own().key()), .is_ordinal = true};
     Part part = is_wrong() ? explain(chart) : Part();
     if (part.empty()) part = latest();
     if (!is_wrong() && is_register_) place_dots(part);
@@ -69,12 +69,12 @@ class HistoryCharter {
   Part explain(Chart& chart) {
     Part part = smallest_anomaly(history_, own_);
     if (part.size() > 1) {
-      chart.title = fmt::format("Key {}: the smallest history that is not linearizable", own().invoked.b);
+      chart.title = fmt::format("Key {}: the smallest history that is not linearizable", own().key());
     } else if (is_impossible_) {
-      chart.title = fmt::format("Key {}: the end of a history that is not linearizable", own().invoked.b);
+      chart.title = fmt::format("Key {}: the end of a history that is not linearizable", own().key());
       part.clear();
     } else {
-      chart.title = fmt::format("Key {}: a stale read", own().invoked.b);
+      chart.title = fmt::format("Key {}: a stale read", own().key());
       is_register_ = false;
       part = stale_versions();
     }
@@ -155,7 +155,7 @@ class HistoryCharter {
     Bar bar{one.invoked.time, one.ended.time, std::string(file_.name(one.invoked.name)),
             one.is_read() ? Ink::good : Ink::serving, is_open ? one.invoked.id : one.ended.id};
     bar.needs_text = true;
-    if (adds) bar.text += fmt::format(" {}", one.invoked.c);
+    if (adds) bar.text += fmt::format(" {}", one.argument());
     if (const std::string value = value_text(one); !value.empty()) bar.text += (adds ? " = " : " ") + value;
     if (is_open) bar.text += one.is_read() ? " ?" : ", waiting";
     if (!is_open && !one.is_ok()) bar.ink = Ink::down;

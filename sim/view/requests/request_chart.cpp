@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "base/core/critical_path.h"
+#include "base/core/field_values.h"
 #include "parts/calls/call_events.h"
 #include "parts/metrics/duplicate_effects.h"
 #include "parts/protocol/service_events.h"
@@ -68,7 +69,7 @@ class RequestCharter {
       if (is_own(event.record))
         add_event(event, is_repeated(event.record, effects[group_of(event.record.node)], system));
     Chart chart{.title = fmt::format("{}: {} of key {} at {} {}", name_of(root.node), file_.name(request_.invoked.name),
-                                     request_.invoked.b, to_text(request_.invoked.time), whole.text),
+                                     request_.key(), to_text(request_.invoked.time), whole.text),
                 .origin = request_.invoked.time,
                 .mark_text = std::string(ending_text(root)),
                 .harm = harm_};
@@ -260,13 +261,16 @@ class RequestCharter {
   bool is_own(const Record& event) const {
     const NodeId client = request_.invoked.node;
     const SpanNode* span = span_at(event.node, event.time);
-    return event.peer == client || event.c == index(client) || (span != nullptr && span->ended >= event.time);
+    const auto named = find_field(fields_of(event), "client", event.words());
+    return event.peer == client || (named && named->value == index(client)) ||
+           (span != nullptr && span->ended >= event.time);
   }
 
   bool is_repeated(const Record& effect, DuplicateEffects& seen, const SystemGraph* system) const {
-    if (effect.name != service::kEffectApplied.id() || effect.c != index(request_.invoked.node)) return false;
+    const auto applied = service::kEffectApplied.in(effect);
+    if (!applied || applied->client != request_.invoked.node) return false;
     if (system != nullptr && system->group_of(effect.node) != nullptr) seen.set_system(*system);
-    return seen.is_duplicate(effect.node, {request_.invoked.node, effect.a}, effect.b);
+    return seen.is_duplicate(effect.node, {applied->client, applied->operation}, applied->idempotency_key);
   }
 
   void add_event(const run_file::Event& event, bool is_repeated) {
@@ -283,8 +287,8 @@ class RequestCharter {
                                                                    : Ink::undecided;
     Bar bar{record.time, record.time, teller_.tell(event).text, ink, record.id, {}, true};
     if (!label_of(record.name).empty()) bar.details = std::exchange(bar.text, label_of(record.name));
-    if (record.name == store::kCommitted.id())
-      bar.details = std::exchange(bar.text, fmt::format("commits v{}", record.c));
+    if (const auto committed = store::kCommitted.in(record))
+      bar.details = std::exchange(bar.text, fmt::format("commits v{}", committed->version));
     if (is_repeated) bar.text += " again";
     if (is_repeated && !harm_) harm_ = record.id;
     const SpanNode* span = span_at(record.node, record.time);

@@ -9,6 +9,7 @@
 #include "parts/server/lock_events.h"
 #include "patterns/registry.h"
 #include "view/record_feed.h"
+#include "view/request_trace.h"
 
 namespace orrery::requests {
 namespace {
@@ -40,7 +41,7 @@ constexpr Name kEventsOfSpans[] = {calls::kHedged,        calls::kGaveUp,   call
                                    calls::kThreadBlocked, client::kRetried, service::kLockAwaited};
 
 bool is_marked(const DomainEvent& event) {
-  if (event.told.find("{op}") == std::string_view::npos || std::ranges::count(kEventsOfSpans, event.name) > 0)
+  if (event.told.find("{operation}") == std::string_view::npos || std::ranges::count(kEventsOfSpans, event.name) > 0)
     return false;
   return event.tone != Tone::plain || !label_of(event.id()).empty() || event.id() == store::kCommitted.id();
 }
@@ -59,13 +60,13 @@ RequestEvents::RequestEvents(const run_file::RunFile& file) : file_(file) {
       for (const DomainEvent& event : kind->events)
         if (is_marked(event) && std::ranges::count(names, event.name) == 0) names.push_back(event.name);
   picture::RecordFeed(file, names).read_all([&](const run_file::Event& event) {
-    by_operation_.emplace(event.record.a, event.record.id);
+    by_operation_.emplace(view::operationNamedBy(event), event.record.id);
   });
 }
 
 std::vector<run_file::Event> RequestEvents::about(const Record& invoked) const {
   std::vector<run_file::Event> events;
-  for (auto [one, last] = by_operation_.equal_range(invoked.a); one != last; ++one)
+  for (auto [one, last] = by_operation_.equal_range(invoked.as<records::Invoked>().operation); one != last; ++one)
     if (auto event = one->second > invoked.id ? file_.event(one->second) : std::nullopt)
       events.push_back(*std::move(event));
   return events;

@@ -49,7 +49,7 @@ void RequestViewer::open(std::optional<RecordId> event) {
 
 void RequestViewer::open(const RequestName& name) {
   const auto found = std::ranges::find_if(requests_.all(), [&](const Access& one) {
-    return name.matches(file_.node_name(one.invoked.node), one.invoked.b, one.invoked.time);
+    return name.matches(file_.node_name(one.invoked.node), one.key(), one.invoked.time);
   });
   list_all(found == requests_.all().end() ? nullptr : &*found);
   show(is_wrong());
@@ -62,8 +62,8 @@ void RequestViewer::open(const RunFinding& finding) {
     if (violation.invariant == finding.evidence) cases.insert(violation.event);
   list_all(nullptr);
   for (const Access& one : requests_.all()) {
-    if (one.invoked.a == first) position_ = listed_.size();
-    if (one.invoked.a == first || cases.contains(one.ended.id) || belongs_to(finding, one)) listed_.push_back(&one);
+    if (one.operation() == first) position_ = listed_.size();
+    if (one.operation() == first || cases.contains(one.ended.id) || belongs_to(finding, one)) listed_.push_back(&one);
   }
   // The first failures of an incident are not typical of it, and a finding about waits quotes the longest.
   if (finding.counts_requests() && !listed_.empty()) {

@@ -89,7 +89,7 @@ std::string silence_note(const RunFile& file, const SpanNode& attempt, const Bar
   for (const auto* message : {&call, &response})
     if (*message && (*message)->record.kind == RecordKind::dropped)
       return fmt::format(" ({} lost: {})", message == &call ? "call" : "answer",
-                         view::spacedName(file.name(static_cast<NameId>((*message)->record.c))));
+                         view::spacedName(file.name((*message)->record.as<records::Dropped>().reason)));
   const bool is_on_its_way = attempt.form != Span::Form::protocol && (!call || call->record.id > attempt.ended_by);
   return attempt.end == Span::End::timeout && is_on_its_way ? " (call not received in time)" : "";
 }
@@ -142,8 +142,8 @@ std::pair<std::string, Ink> stretch_text(const RunFile& file, const PathStretch&
 std::string crash_text(const RunFile& file, const Record& end) {
   if (!run_file::is_supervised(file, end.node)) return "crashes";
   const Record overflow = run_file::latest_event(file, resources::kOutOfMemory, end.node, end.id);
-  return std::string(overflow.id != RecordId{} && overflow.time == end.time ? "runs out of memory"
-                                                                            : life_cycle::end_text(end.c));
+  if (overflow.id != RecordId{} && overflow.time == end.time) return "runs out of memory";
+  return std::string(life_cycle::end_text(end.as<records::Crashed>().end));
 }
 
 std::string quorum_text(const SpanNode& serving) {

@@ -17,7 +17,13 @@ namespace {
 
 const Parameters kSettings{
     {"limit", ParameterType::integer, "100", "1..", "Maximum number of requests in flight; further ones are rejected"}};
-constexpr DomainEvent kShed{"request_shed", Tone::failing, Weight::detail, "rejects a request: {a} are in flight"};
+struct Shed {
+  NodeId caller = kNoNode;
+  std::int64_t in_flight = 0;
+  ORRERY_FIELDS(caller, in_flight, _, _);
+};
+constexpr EventOf<Shed> kShed{"request_shed", Tone::failing, Weight::detail,
+                              "rejects a request: {in_flight} are in flight"};
 
 class LoadShedder final : public Node, private CallOwner {
  public:
@@ -40,7 +46,7 @@ class LoadShedder final : public Node, private CallOwner {
  private:
   void on_request(Context& ctx, NodeId from, const ServiceCall& call) {
     if (std::ssize(in_flight_) == limit_) {
-      ctx.record(kShed, from, limit_);
+      ctx.record(kShed, {.caller = from, .in_flight = limit_});
       return server_.respond(ctx, from, {call.from, AnswerStatus::rejected});
     }
     in_flight_[++tickets_] = {from, call};

@@ -37,7 +37,7 @@ struct Told {
   }
   void acted(std::int64_t position, IdempotencyKey effect) {
     mailer.record(service::kEffectApplied, kStore, position, effect, index(kClient));
-    mailer.record(consuming::kMessageBegun, kClient, position, position);
+    mailer.record(consuming::kMessageBegun, kClient, position, position, 0);
   }
 
   FakeRun run;

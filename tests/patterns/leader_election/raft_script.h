@@ -220,7 +220,7 @@ class RaftScript {
       if (record.node != id(n)) continue;
       if (record.kind == RecordKind::crashed) applied = 0;
       if (record.kind != RecordKind::event) continue;
-      for (const Name name : {raft::kEntryApplied, raft::kSnapshotInstalled})
+      for (const Name name : {raft::kEntryApplied.name, raft::kSnapshotInstalled.name})
         if (record.name == name.id()) applied = record.a;
       if (record.name == raft::kLogRecalled.id()) applied = record.b;
     }

@@ -128,13 +128,13 @@ TEST_CASE("a message that is processed again is recognised long after retention 
     account.on_record({{}, {}, {}, RecordKind::event, node, event.id(), peer, a, b, c});
   };
   const auto is_reread = [&](std::int64_t offset) {
-    report(kConsumer, consuming::kMessageBegun, kPublisher, offset + 1, pubsub::place_of(0, offset));
-    report(kConsumer, consuming::kMessageDone, kPublisher, offset + 1, pubsub::place_of(0, offset));
+    report(kConsumer, consuming::kMessageBegun, kPublisher, offset + 1, LogPlace{0, offset}.number());
+    report(kConsumer, consuming::kMessageDone, kPublisher, offset + 1, LogPlace{0, offset}.number());
     return account.done().at(0).is_reread;
   };
   report(kConsumer, pubsub::kPartitionTaken, kBroker, 0, 1);
   for (std::int64_t offset = 0; offset < 10'000; ++offset) {
-    report(kBroker, pubsub::kMessageStored, kPublisher, offset + 1, pubsub::place_of(0, offset));
+    report(kBroker, pubsub::kMessageStored, kPublisher, offset + 1, LogPlace{0, offset}.number());
     if (offset != 5) REQUIRE_FALSE(is_reread(offset));
     report(kBroker, pubsub::kMessagesDeleted, kNoNode, 0, 1, offset);
   }

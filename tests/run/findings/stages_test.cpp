@@ -52,7 +52,7 @@ TEST_CASE_METHOD(TwoTiers, "instances: a kill stays the cause through the back-o
   const Interruption* met = instances.interruption(kApi, ms(25), ms(26));
   REQUIRE(met != nullptr);
   CHECK(met->cause.clue == clue_named(kMemoryKill));
-  CHECK(met->cause.b == 1);
+  CHECK(met->cause.detail == 1);
   CHECK(instances.interruption(kApi, ms(0), ms(9)) == nullptr);
   CHECK(instances.interruption(kApi, ms(30), ms(40)) == nullptr);
 }

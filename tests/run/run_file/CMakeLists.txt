@@ -8,3 +8,4 @@ add_library(limited_file_system MODULE limited_file_system.cpp)
 orrery_python_test("run_file: file systems" file_systems_test.py
   ENVIRONMENT ORRERY_LIMITED_FILE_SYSTEM=$<TARGET_FILE:limited_file_system>)
 orrery_python_test("run_file: packed files" packed_test.py)
+orrery_python_test("run_file: the fields of events" fields_test.py)

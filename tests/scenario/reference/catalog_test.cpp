@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 
 #include "base/core/life_cycle.h"
+#include "parts/kit/phrase_text.h"
 #include "parts/kit/program_report.h"
 #include "patterns/registry.h"
 #include "run/invariants.h"
@@ -81,6 +82,23 @@ TEST_CASE("the catalog has the events of every node and the invariant of program
   REQUIRE(found.size() == 1);
   CHECK(found.front()->category == Category::invariant);
   CHECK(found.front()->owners == std::vector<std::string>{"program"});
+}
+
+TEST_CASE("every event declares its fields, and its sentence names only those") {
+  const std::set<std::string_view> derived{"from", "waited", "unanswered", "on", "slow", "reached"};
+  for (const Entry* entry : entries_of(Category::event)) {
+    INFO(entry->name);
+    const DomainEvent* event = find_event(name_id(entry->name));
+    REQUIRE(event != nullptr);
+    REQUIRE(event->fields != nullptr);
+    std::set<std::string_view> names;
+    for (const FieldValue& field : field_values(*event->fields)) CHECK(names.insert(field.name).second);
+    fill_phrase(event->told, [&](std::string_view gap) {
+      INFO(gap);
+      CHECK((names.contains(gap.substr(0, gap.find(':'))) || derived.contains(gap)));
+      return std::optional<std::string>("0");
+    });
+  }
 }
 
 TEST_CASE("an event's outline spells out choices and placeholders") {

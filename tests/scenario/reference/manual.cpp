@@ -186,10 +186,16 @@ std::string metric_row(const Entry& entry) {
   return table_row({code(entry.name), std::string(unit_help(metric.unit)) + statistics, full_summary(entry)});
 }
 
+std::string fields_note(Category category, const Entry& entry) {
+  const DomainEvent* event = category == Category::event ? find_event(name_id(entry.name)) : nullptr;
+  const std::string names = event != nullptr ? field_names(*event) : "";
+  return names.empty() ? "" : fmt::format(" ({})", code(names));
+}
+
 std::string table_with_kinds(Category category, const std::string& description) {
   std::string text = table_head({"Name", description, "Node kinds"});
   for (const Entry* entry : entries_of(category))
-    text += table_row({code(entry->name), full_summary(*entry),
+    text += table_row({code(entry->name), full_summary(*entry) + fields_note(category, *entry),
                        entry->owners.empty() ? "all" : fmt::format("{}", fmt::join(entry->owners, ", "))});
   return text;
 }
@@ -225,7 +231,7 @@ std::map<std::string, std::string> manual_pages() {
   add_page("invariants", "Invariants", "Properties that a run checks when the settings of its nodes call for them",
            table_with_kinds(Category::invariant, "Property"));
   add_page("events", "Events", "Events that nodes record and that expectations can count",
-           table_with_kinds(Category::event, "Narration"));
+           table_with_kinds(Category::event, "Narration and fields"));
   pages["reference/glossary.md"] = generated_page("Glossary", glossary_page());
   return pages;
 }

@@ -165,6 +165,9 @@ void describe_invariant(const reference::Entry& invariant) {
 void describe_event(const reference::Entry& event) {
   print_heading(event, "an event of " + (event.owners.empty() ? "any node" : joined(event.owners)));
   if (!event.summary.empty()) print_paragraph("Narration: NODE " + event.summary);
+  if (const DomainEvent* declared = find_event(name_id(event.name)))
+    if (const std::string fields = reference::field_names(*declared); !fields.empty())
+      print_paragraph("Fields: " + fields);
   print(fmt::format("\nExample\n  - {{ event: {}, of: any server, during: 0s..5s, at_least: 1 }}\n", event.name));
 }
 

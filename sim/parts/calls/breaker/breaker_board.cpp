@@ -14,7 +14,7 @@ namespace {
 // By how much a state keeps calls from the callee, in the order of BreakerState.
 constexpr int kHarm[] = {0, 4, 3, 5, 2, 1};
 
-Name event_of_order(BreakerState to) {
+const EventOf<BreakerTransition>& event_of_order(BreakerState to) {
   switch (to) {
     case BreakerState::forced_open: return kBreakerForcedOpen;
     case BreakerState::disabled: return kBreakerDisabled;
@@ -23,7 +23,7 @@ Name event_of_order(BreakerState to) {
   }
 }
 
-Name event_of(const BreakerChange& change) {
+const EventOf<BreakerTransition>& event_of(const BreakerChange& change) {
   if (change.reason == BreakerReason::order) return event_of_order(change.to);
   if (change.to == BreakerState::closed) return kBreakerClosed;
   if (change.to == BreakerState::half_open) return kBreakerProbing;
@@ -69,7 +69,7 @@ bool BreakerBoard::try_acquire(Context& ctx, Id breaker) {
 void BreakerBoard::on_end(Context& ctx, Id breaker, bool is_error, Duration took) {
   Kept& kept = up_to_now(ctx, breaker);
   if (!kept.is_retired)
-    ctx.record(kBreakerHeard, kept.on, is_error ? 1 : 0, took.nanoseconds(), ctx.clock().nanoseconds());
+    ctx.record(kBreakerHeard, {.target = kept.on, .is_error = is_error, .duration = took, .clock = ctx.clock()});
   if (is_error) {
     kept.breaker.on_error(ctx.clock(), took);
   } else {
@@ -80,7 +80,7 @@ void BreakerBoard::on_end(Context& ctx, Id breaker, bool is_error, Duration took
 
 void BreakerBoard::release(Context& ctx, Id breaker) {
   Kept& kept = up_to_now(ctx, breaker);
-  if (!kept.is_retired) ctx.record(kBreakerReleased, kept.on);
+  if (!kept.is_retired) ctx.record(kBreakerReleased, {.target = kept.on});
   kept.breaker.release(ctx.clock());
   settle(ctx, kept);
 }
@@ -137,7 +137,8 @@ void BreakerBoard::settle(Context& ctx, Kept& kept) {
     if (kept.settings.like == BreakerLike::hystrix && is_verdict)
       window = {.calls = 1, .failed = change.reason == BreakerReason::probe_failed ? 1 : 0};
     record_reached(ctx, kept, change);
-    ctx.record(event_of(change), kept.on, window.calls, window.failed, window.slow + own);
+    ctx.record(event_of(change),
+               {.target = kept.on, .calls = window.calls, .failed = window.failed, .slow_calls = window.slow + own});
   }
   kept.changes.clear();
   show(ctx);
@@ -174,7 +175,10 @@ void BreakerBoard::show_probes(Context& ctx) {
 void BreakerBoard::record_reached(Context& ctx, const Kept& kept, const BreakerChange& change) {
   const auto record = [&](std::int64_t rate, std::int64_t calls, double threshold) {
     constexpr double kMillion = 1e6;
-    ctx.record(kBreakerReached, kept.on, rate, calls, static_cast<std::int64_t>(threshold * kMillion + 0.5));
+    ctx.record(kBreakerReached, {.target = kept.on,
+                                 .rate = rate,
+                                 .calls = calls,
+                                 .threshold_ppm = static_cast<std::int64_t>(threshold * kMillion + 0.5)});
   };
   const CallCounts& window = change.counts.window;
   const bool is_both = change.reason == BreakerReason::both_rates;

@@ -1,64 +1,105 @@
-// What a node with circuit breakers shows of them. In every event a is the number of the client's operation that the
-// call is made for, where nothing else is said.
+// What a node with circuit breakers shows of them.
 #pragma once
 
 #include <cstdint>
 
 #include "base/core/observed.h"
+#include "parts/protocol/operation.h"
 
 namespace orrery::calls {
 
-// A breaker refuses an attempt; nothing is sent. b: which attempt it is, c: the client.
-inline constexpr DomainEvent kBreakerRefused{"breaker_refused", Tone::failing, Weight::detail,
-                                             "rejects attempt {b} of operation {op}: blocked by the circuit breaker"};
+// An attempt of a call that is made for a client's operation.
+struct CallAttempt {
+  NodeId target = kNoNode;  // none if no host is chosen yet
+  OperationNumber operation = 0;
+  std::int64_t attempt = 0;  // of its call, from 1
+  NodeId client = kNoNode;
+  ORRERY_FIELDS(target, operation, attempt, client);
+};
+// A breaker refuses an attempt; nothing is sent. `target` is that of the breaker.
+inline constexpr EventOf<CallAttempt> kBreakerRefused{
+    "breaker_refused", Tone::failing, Weight::detail,
+    "rejects attempt {attempt} of operation {operation}: blocked by the circuit breaker"};
 
-// Of a circuit breaker. peer: an instance of the group that is called (of an endpoint's own breaker that endpoint;
-// kNoNode where calls to several groups share it), a: calls in its window, b: those that failed, c: those that were
-// slow, and kEndpointsOwn on top where the breaker is one endpoint's own.
-inline constexpr std::int64_t kEndpointsOwn = std::int64_t{1} << 32;
-// Right before it opens: a rate has reached its threshold. peer: as above, a: kFailureRate or kSlowRate, b: the calls
-// of the window that it counts, c: the threshold, in millionths of the calls.
-inline constexpr DomainEvent kBreakerReached{"breaker_reached", Tone::failing, Weight::detail,
-                                             "reaches a threshold of its breaker[ on {on}]"};
+// What all events of a breaker share. `target` is an instance of the group that is called. For an endpoint's own
+// breaker it is that endpoint, and it is kNoNode if calls to several groups share the breaker.
+struct OfBreaker {
+  NodeId target = kNoNode;
+  ORRERY_FIELDS(target, _, _, _);
+};
+
 inline constexpr std::int64_t kFailureRate = 1, kSlowRate = 2;
+struct ThresholdReached {
+  NodeId target = kNoNode;
+  std::int64_t rate = 0;           // kFailureRate or kSlowRate
+  std::int64_t calls = 0;          // those of the window that the rate counts
+  std::int64_t threshold_ppm = 0;  // in millionths of the calls
+  ORRERY_FIELDS(target, rate, calls, threshold_ppm);
+};
+// Right before the breaker opens.
+inline constexpr EventOf<ThresholdReached> kBreakerReached{"breaker_reached", Tone::failing, Weight::detail,
+                                                           "reaches a threshold of its breaker[ on {on}]"};
+
+inline constexpr std::int64_t kEndpointsOwn = std::int64_t{1} << 32;
+struct BreakerTransition {
+  NodeId target = kNoNode;
+  std::int64_t calls = 0;       // in the window
+  std::int64_t failed = 0;      // of those calls
+  std::int64_t slow_calls = 0;  // plus kEndpointsOwn if the breaker is one endpoint's own
+  ORRERY_FIELDS(target, calls, failed, slow_calls);
+
+  constexpr std::int64_t slow_count() const { return slow_calls % kEndpointsOwn; }
+  constexpr bool is_per_endpoint() const { return slow_calls >= kEndpointsOwn; }
+};
 // from closed: a rate reached its threshold
-inline constexpr DomainEvent kBreakerOpened{
+inline constexpr EventOf<BreakerTransition> kBreakerOpened{
     "breaker_opened", Tone::failing, Weight::story,
-    "opens its breaker[ on {on}]: {b} of {a} call{s} failed, {slow} slow[; {reached}]"};
+    "opens its breaker[ on {on}]: {failed} of {calls} call{s} failed, {slow} slow[; {reached}]"};
 // half-open: the wait is over
-inline constexpr DomainEvent kBreakerProbing{"breaker_probing", Tone::undecided, Weight::story,
-                                             "probes[ {on}]: its breaker is half-open"};
+inline constexpr EventOf<BreakerTransition> kBreakerProbing{"breaker_probing", Tone::undecided, Weight::story,
+                                                            "probes[ {on}]: its breaker is half-open"};
 // the probes did no better
-inline constexpr DomainEvent kBreakerReopened{
+inline constexpr EventOf<BreakerTransition> kBreakerReopened{
     "breaker_reopened", Tone::failing, Weight::story,
-    "reopens its breaker[ on {on}]: {b} of {a} call{s} failed while half-open, {slow} slow[; {reached}]"};
+    "reopens its breaker[ on {on}]: {failed} of {calls} call{s} failed while half-open, {slow} slow[; {reached}]"};
 // open again: the probes came to no verdict in time
-inline constexpr DomainEvent kBreakerOverdue{"breaker_overdue", Tone::failing, Weight::story,
-                                             "reopens its breaker[ on {on}]: only {a} probe{s} completed in time"};
+inline constexpr EventOf<BreakerTransition> kBreakerOverdue{
+    "breaker_overdue", Tone::failing, Weight::story,
+    "reopens its breaker[ on {on}]: only {calls} probe{s} completed in time"};
 // the probes did well
-inline constexpr DomainEvent kBreakerClosed{
+inline constexpr EventOf<BreakerTransition> kBreakerClosed{
     "breaker_closed", Tone::serving, Weight::story,
-    "closes its breaker[ on {on}]: {b} of {a} call{s} failed while half-open, {slow} slow"};
+    "closes its breaker[ on {on}]: {failed} of {calls} call{s} failed while half-open, {slow} slow"};
 // By an operator's order (faults/breaker_orders.h), where it was something else before.
 // refuses all
-inline constexpr DomainEvent kBreakerForcedOpen{"breaker_forced_open", Tone::failing, Weight::story,
-                                                "forces its breaker[ on {on}] open (admin command)"};
+inline constexpr EventOf<BreakerTransition> kBreakerForcedOpen{"breaker_forced_open", Tone::failing, Weight::story,
+                                                               "forces its breaker[ on {on}] open (admin command)"};
 // admits all, records nothing
-inline constexpr DomainEvent kBreakerDisabled{"breaker_disabled", Tone::plain, Weight::story,
-                                              "disables its breaker[ on {on}] (admin command)"};
+inline constexpr EventOf<BreakerTransition> kBreakerDisabled{"breaker_disabled", Tone::plain, Weight::story,
+                                                             "disables its breaker[ on {on}] (admin command)"};
 // admits all, records, and never opens
-inline constexpr DomainEvent kBreakerMetricsOnly{"breaker_metrics_only", Tone::plain, Weight::story,
-                                                 "sets its breaker[ on {on}] to metrics-only (admin command)"};
+inline constexpr EventOf<BreakerTransition> kBreakerMetricsOnly{
+    "breaker_metrics_only", Tone::plain, Weight::story, "sets its breaker[ on {on}] to metrics-only (admin command)"};
 // closed
-inline constexpr DomainEvent kBreakerReset{"breaker_reset", Tone::serving, Weight::story,
-                                           "resets its breaker[ on {on}] to closed (admin command)"};
-// What it let through has ended. peer: as above, a: 1 for an error, b: how long it took, c: when, both in nanoseconds
-// of the node's clock.
-inline constexpr DomainEvent kBreakerHeard{"breaker_heard", Tone::plain, Weight::detail,
-                                           "records a call's outcome in its breaker[ on {on}]"};
-// What it let through was not sent after all, or nobody waits for it any more: it counts for nothing. peer: as above.
-inline constexpr DomainEvent kBreakerReleased{"breaker_released", Tone::plain, Weight::detail,
-                                              "returns a permit to its breaker[ on {on}]: the call was cancelled"};
+inline constexpr EventOf<BreakerTransition> kBreakerReset{"breaker_reset", Tone::serving, Weight::story,
+                                                          "resets its breaker[ on {on}] to closed (admin command)"};
+
+struct BreakerHeard {
+  NodeId target = kNoNode;
+  bool is_error = false;
+  Duration duration = {};
+  Instant clock = {};  // the node's, at the end of the call
+  ORRERY_FIELDS(target, is_error, duration, clock);
+};
+// A call that the breaker let through has ended.
+inline constexpr EventOf<BreakerHeard> kBreakerHeard{"breaker_heard", Tone::plain, Weight::detail,
+                                                     "records a call's outcome in its breaker[ on {on}]"};
+
+// A call that a breaker let through was not sent after all, or nobody waits for it any more: it counts for nothing.
+inline constexpr EventOf<OfBreaker> kBreakerReleased{
+    "breaker_released", Tone::plain, Weight::detail,
+    "returns a permit to its breaker[ on {on}]: the call was cancelled"};
+
 // In the order of BreakerState.
 inline constexpr Word kBreakerStates[] = {{"closed"},
                                           {"open", Standing::refusing},
@@ -74,7 +115,7 @@ inline constexpr Field kProbesPermitted{"probes_permitted", ValueType::integer};
 inline constexpr Field kProbesDone{"probes_done", ValueType::integer};
 inline constexpr Field kProbesFailed{"probes_failed", ValueType::integer};
 
-// An operator's orders to the breakers of the calls to one group; peer: an instance of that group.
+// An operator's orders to the breakers of the calls to one group. The subject is an instance of that group.
 inline constexpr Name kForceBreakerOpen{"force-breaker-open"};
 inline constexpr Name kDisableBreaker{"disable-breaker"};
 inline constexpr Name kMeasureOnly{"breaker-metrics-only"};

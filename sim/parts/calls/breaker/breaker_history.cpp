@@ -61,14 +61,16 @@ std::vector<BreakerHistory::Transition> BreakerHistory::follow(const Record& rec
     const auto last = current_.upper_bound({record.node, kNoNode});
     for (auto known = current_.lower_bound({record.node, NodeId{0}}); known != last; ++known)
       if (BreakerPeriod& period = known->second;
-          cause != BreakerPeriod::Cause::removal || (period.is_per_endpoint && period.callee == record.peer))
+          cause != BreakerPeriod::Cause::removal ||
+          (period.is_per_endpoint && period.callee == record.as<calls::OfEndpoint>().endpoint))
         transitions.push_back(begin(period, BreakerState::closed, *cause, record));
   } else if (record.kind == RecordKind::event) {
     reached_rates_.follow(record);
     const auto event = std::ranges::find(kBreakerEvents, record.name, &BreakerEvent::id);
     if (event == std::end(kBreakerEvents)) return {};
-    BreakerPeriod& period = add({record.node, record.peer});
-    period.is_per_endpoint = record.c >= calls::kEndpointsOwn;
+    const auto change = record.as<calls::BreakerTransition>();
+    BreakerPeriod& period = add({record.node, change.target});
+    period.is_per_endpoint = change.is_per_endpoint();
     transitions.push_back(begin(period, event->state, event->cause, record));
   }
   return transitions;

@@ -24,7 +24,7 @@ struct BreakerPeriod {
   enum class Cause : std::uint8_t { start, rule, order, crash, restart, update, removal };
 
   NodeId node = kNoNode;
-  NodeId callee = kNoNode;  // the peer in the breaker's events; kNoNode if several groups share it
+  NodeId callee = kNoNode;  // the target in the breaker's events; kNoNode if several groups share it
   bool is_per_endpoint = false;
   BreakerState state = BreakerState::closed;
   Cause cause = Cause::start;  // of its beginning

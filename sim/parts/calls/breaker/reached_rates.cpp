@@ -12,26 +12,30 @@ namespace {
 
 constexpr double kMillionths = 1e6;
 
+NodeId breaker_target(const Record& event) { return event.as<calls::OfBreaker>().target; }
+
 }  // namespace
 
 void ReachedRates::follow(const Record& event) {
-  if (event.kind != RecordKind::event || event.name != calls::kBreakerReached.id()) return;
+  if (!calls::kBreakerReached.is(event)) return;
   // Those of an opening come one right after the other.
   if (!reached_.empty() && (reached_.back().cause != event.cause || reached_.back().node != event.node ||
-                            reached_.back().peer != event.peer))
+                            breaker_target(reached_.back()) != breaker_target(event)))
     reached_.clear();
   reached_.push_back(event);
 }
 
 std::optional<std::string> ReachedRates::text(const Record& opening) const {
   std::string text;
-  for (const Record& reached : reached_) {
-    const bool is_its = reached.cause == opening.cause && reached.node == opening.node && reached.peer == opening.peer;
-    if (!is_its || opening.a == 0) continue;
-    const auto share = static_cast<double>(reached.b) / static_cast<double>(opening.a);
+  const auto window = opening.as<calls::BreakerTransition>();
+  for (const Record& record : reached_) {
+    const auto reached = calls::kBreakerReached.of(record);
+    const bool is_its = record.cause == opening.cause && record.node == opening.node && reached.target == window.target;
+    if (!is_its || window.calls == 0) continue;
+    const auto share = static_cast<double>(reached.calls) / static_cast<double>(window.calls);
     text += fmt::format("{}the {} rate, {}, reached the threshold, {}", text.empty() ? "" : " and ",
-                        reached.a == calls::kSlowRate ? "slow-call" : "failure", trimmed_percent(share, 1),
-                        trimmed_percent(static_cast<double>(reached.c) / kMillionths, 1));
+                        reached.rate == calls::kSlowRate ? "slow-call" : "failure", trimmed_percent(share, 1),
+                        trimmed_percent(static_cast<double>(reached.threshold_ppm) / kMillionths, 1));
   }
   if (text.empty()) return std::nullopt;
   return text;

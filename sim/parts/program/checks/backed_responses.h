@@ -22,12 +22,11 @@ class BackedResponses final : public ResponseChecker {
 
  private:
   void on_backend(const Record& record, std::size_t) override {
-    if (record.kind == RecordKind::event && record.name == service::kEffectApplied.id())
-      applied_.emplace(NodeId{static_cast<std::uint32_t>(record.c)}, record.a);
+    if (const auto effect = service::kEffectApplied.in(record)) applied_.emplace(effect->client, effect->operation);
   }
   void on_success(const Record& invoked, const Record& ok) override {
     exercise();
-    if (applied_.erase({ok.node, ok.a}) == 0)
+    if (applied_.erase({ok.node, ok.as<records::Completed>().operation}) == 0)
       violate(ok, operation_text(invoked) + " succeeded, but no called service had carried it out");
   }
 

@@ -9,14 +9,22 @@
 
 namespace orrery {
 
+namespace {
+
+std::pair<std::int64_t, std::int64_t> key_and_value(const Record& invoked) {
+  const auto put = invoked.as<records::Invoked>();
+  return {put.key, put.value};
+}
+
+}  // namespace
+
 void OrderedDelivery::on_invoked(const Record& invoked) {
-  if (invoked.name == client_history::kPut.id())
-    publications_.emplace(std::pair(invoked.b, invoked.c), Publication{invoked});
+  if (invoked.name == client_history::kPut.id()) publications_.emplace(key_and_value(invoked), Publication{invoked});
 }
 
 void OrderedDelivery::on_success(const Record& invoked, const Record& ok) {
   if (invoked.name != client_history::kPut.id()) return;
-  publications_.at({invoked.b, invoked.c}).ok = ok;
+  publications_.at(key_and_value(invoked)).ok = ok;
   acknowledged_.push_back(invoked);
 }
 
@@ -55,8 +63,8 @@ void OrderedDelivery::judge(std::size_t subscriber, Instant end) {
     if (invoked.id > newest.id) newest = invoked;
   }
   for (const Record& invoked : acknowledged_) {
-    const Record& ok = publications_.at({invoked.b, invoked.c}).ok;
-    const bool is_stored = stored.contains({invoked.b, invoked.c});
+    const Record& ok = publications_.at(key_and_value(invoked)).ok;
+    const bool is_stored = stored.contains(key_and_value(invoked));
     const Instant since = std::max(ok.time, subscribers_[subscriber].up_since);
     if (!is_stored && (since > end || end - since < kGrace)) continue;
     exercise();

@@ -16,10 +16,10 @@ void ResponseChecker::on_batch(const RecordBatch& batch) {
     if (const auto backend = backends_.position(record.node)) on_backend(record, *backend);
     if (!clients_.position(record.node)) continue;
     if (record.kind == RecordKind::invoked) {
-      open_.insert_or_assign({record.node, record.a}, record);
+      open_.insert_or_assign({record.node, record.as<records::Invoked>().operation}, record);
       on_invoked(record);
     } else if (record.kind == RecordKind::ok || record.kind == RecordKind::failed || record.kind == RecordKind::info) {
-      const auto ended = open_.extract({record.node, record.a});
+      const auto ended = open_.extract({record.node, record.as<records::Completed>().operation});
       if (!ended.empty() && record.kind == RecordKind::ok) on_success(ended.mapped(), record);
     }
   }
@@ -29,8 +29,8 @@ std::string ResponseChecker::operation_text(const Record& invoked) const {
   std::string_view operation = "request";
   for (const Name name : {client_history::kGet, client_history::kPut, client_history::kAdd, kGetVersion})
     if (invoked.name == name.id()) operation = name.text();
-  return fmt::format("{}'s {} of key {} (invoked at {})", clients_.name(invoked.node), operation, invoked.b,
-                     to_text(invoked.time));
+  return fmt::format("{}'s {} of key {} (invoked at {})", clients_.name(invoked.node), operation,
+                     invoked.as<records::Invoked>().key, to_text(invoked.time));
 }
 
 }  // namespace orrery

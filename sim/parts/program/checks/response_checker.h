@@ -28,7 +28,7 @@ class ResponseChecker : public Checker {
   using OperationId = std::pair<NodeId, std::int64_t>;  // the client, and its number of the operation
 
   virtual void on_invoked(const Record& /*invoked*/) {}
-  // `invoked` has the operation in name, the key in b and the value in c; `ok` has the version in b and the value in c.
+  // `invoked` has the fields of records::Invoked, and `ok` those of records::Completed.
   virtual void on_success(const Record& invoked, const Record& ok) = 0;
   virtual void on_backend(const Record& /*record*/, std::size_t /*backend*/) {}
 

@@ -202,7 +202,7 @@ void Producer::on_reset(Context& ctx, NodeId peer) {
 void Producer::work(Context& ctx) {
   const Instant now = ctx.clock();
   for (; !transactions_ && !waiting_.empty() && waiting_.front().expires <= now; waiting_.pop_front()) {
-    ctx.record(client::kGaveUp, kNoNode, waiting_.front().message.origin.operation);
+    ctx.record(client::kGaveUp, {.operation = waiting_.front().message.origin.operation});
     owner_.on_published(ctx, waiting_.front().ticket, Outcome::failed);
   }
   for (std::int32_t n = 0; n < static_cast<std::int32_t>(partitions_.size()); ++n) {
@@ -308,7 +308,8 @@ void Producer::send(Context& ctx, std::int32_t n, Batch& batch) {
   batch.late = ctx.clock() + request_timeout_;
   if (++batch.attempts > 1)
     for (const StoredEvent& message : batch.messages)
-      ctx.record(client::kRetried, batch.asked, message.origin.operation, batch.attempts);
+      ctx.record(client::kRetried,
+                 {.target = batch.asked, .operation = message.origin.operation, .attempt = batch.attempts});
   end_logged(ctx, batch, Span::End::ok);
   log_messages(ctx, batch, Span::Role::attempt, batch.asked);
   ctx.send(batch.asked, Produce{batch.number, global(n), acks_, records, kDefaultWireSize + records.size});
@@ -376,10 +377,13 @@ void Producer::end(Context& ctx, std::int32_t n, std::size_t place, Outcome outc
   for (std::size_t at = 0; at < batch.messages.size(); ++at) {
     const StoredEvent& message = batch.messages[at];
     if (outcome == Outcome::ok && !transactions_ && !is_from_publisher(message))
-      ctx.record(kMessageConfirmed, batch.asked, message.origin.operation, message_id(message));
+      ctx.record(kMessageConfirmed,
+                 {.broker = batch.asked, .operation = message.origin.operation, .message_id = message_id(message)});
     if (outcome != Outcome::ok)
-      ctx.record(client::kGaveUp, batch.asked, message.origin.operation, batch.attempts,
-                 outcome == Outcome::info ? 1 : 0);
+      ctx.record(client::kGaveUp, {.target = batch.asked,
+                                   .operation = message.origin.operation,
+                                   .attempts = batch.attempts,
+                                   .is_in_doubt = outcome == Outcome::info});
     if (!transactions_) owner_.on_published(ctx, batch.tickets[at], outcome);
   }
 }

@@ -125,7 +125,8 @@ void MqttConnection::send_unacknowledged(Context& ctx) {
       continue;
     }
     const OperationNumber operation = one.publication->message.origin.operation;
-    if (++one.attempts > 1 && operation != 0) ctx.record(client::kRetried, settings_.broker, operation, one.attempts);
+    if (++one.attempts > 1 && operation != 0)
+      ctx.record(client::kRetried, {.target = settings_.broker, .operation = operation, .attempt = one.attempts});
     log(ctx, one);
     ctx.send(settings_.broker, MqttPublish{id_, id, one.publication->qos, one.attempts > 1, false, one.publication});
   }

@@ -36,30 +36,33 @@ void CommitLiveness::on_finish(Instant end) {
 }
 
 void CommitLiveness::take_event(const Record& record, std::size_t server) {
-  if (record.name == replicated_log::kEntryAppended.id()) {
+  if (const auto appended = replicated_log::kEntryAppended.in(record)) {
     // What a deposed leader appends after its successor has committed can never be committed.
-    if (record.b < committed_term_) return;
-    last_[server] = record.a;
+    if (appended->term < committed_term_) return;
+    last_[server] = appended->index;
     const bool is_judged = health_.is_network_calm() || deadline_ != Instant::max();
-    if ((is_waiting_ && is_judged) || record.a <= committed_) return;
+    if ((is_waiting_ && is_judged) || appended->index <= committed_) return;
     is_waiting_ = true;
     begin_interval(record);
   } else if (record.name == replicated_log::kEntriesCommitted.id()) {
     commit(record, server);
-  } else if (record.name == replicated_log::kLogTruncated.id() || record.name == replicated_log::kLogRecalled.id()) {
-    last_[server] = record.a;
-  } else if (record.name == replicated_log::kSnapshotInstalled.id()) {
-    last_[server] = std::max(last_[server], record.a);
+  } else if (const auto truncated = replicated_log::kLogTruncated.in(record)) {
+    last_[server] = truncated->index;
+  } else if (const auto recalled = replicated_log::kLogRecalled.in(record)) {
+    last_[server] = recalled->last_index;
+  } else if (const auto installed = replicated_log::kSnapshotInstalled.in(record)) {
+    last_[server] = std::max(last_[server], installed->index);
     begin_interval(record);
   }
 }
 
 void CommitLiveness::commit(const Record& record, std::size_t server) {
-  if (record.a <= committed_) return;
-  committed_ = record.a;
-  committed_term_ = record.b;
+  const auto entries = replicated_log::kEntriesCommitted.of(record);
+  if (entries.index <= committed_) return;
+  committed_ = entries.index;
+  committed_term_ = entries.term;
   exercise();
-  is_waiting_ = record.a < last_[server];
+  is_waiting_ = entries.index < last_[server];
   begin_interval(record);
 }
 

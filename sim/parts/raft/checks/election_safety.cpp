@@ -31,9 +31,9 @@ void ElectionSafety::take(const Record& record, std::size_t node) {
     return;
   }
   if (record.name == election::kRole.id()) {
-    view.is_leader = record.a == election::kLeader.value();
+    view.is_leader = record.as<records::State>().value == election::kLeader.value();
   } else if (record.name == election::kTerm.id()) {
-    view.term = record.a;
+    view.term = record.as<records::State>().value;
   } else {
     return;
   }

@@ -46,17 +46,17 @@ void ExactlyOnce::on_batch(const RecordBatch& batch) {
 void ExactlyOnce::on_finish(Instant) { judge(); }
 
 void ExactlyOnce::take_server(const Record& record) {
-  if (record.name == replicated_log::kEntryApplied.id()) {
+  if (const auto applied = replicated_log::kEntryApplied.in(record)) {
     judge();
-    if (record.peer != kNoNode) pending_ = Pending{record, {record.peer, record.b}};
-  } else if (record.name == replicated_log::kDuplicateSkipped.id()) {
-    if (pending_ && pending_->applied.a != record.a) judge();
-    if (!pending_) pending_ = Pending{record, {record.peer, record.b}};
+    if (applied->client != kNoNode) pending_ = Pending{record, {applied->client, applied->request}};
+  } else if (const auto skipped = replicated_log::kDuplicateSkipped.in(record)) {
+    if (pending_ && pending_->applied.as<replicated_log::RequestEntry>().index != skipped->index) judge();
+    if (!pending_) pending_ = Pending{record, {skipped->client, skipped->request}};
     pending_->applied = record;
     pending_->is_skipped = true;
     judge();
   } else if (pending_ && record.name == replicated_log::kEntryKeyed.id()) {
-    pending_->request = {kNoNode, record.b};
+    pending_->request = {kNoNode, replicated_log::kEntryKeyed.of(record).idempotency_key};
   } else if (pending_ && record.name == replicated_log::kEntryRefused.id()) {
     pending_->is_refused = true;
   }
@@ -67,33 +67,35 @@ void ExactlyOnce::judge() {
   const auto [applied, request, is_skipped, is_refused] = *std::exchange(pending_, std::nullopt);
   exercise();
   if (is_refused) return;
-  const Request operation{applied.peer, applied.b};
-  std::int64_t& latest = latest_[applied.peer];
-  latest = std::max(latest, applied.b);
+  const auto entry = applied.as<replicated_log::RequestEntry>();
+  const Request operation{entry.client, entry.request};
+  std::int64_t& latest = latest_[entry.client];
+  latest = std::max(latest, entry.request);
   const auto known = effects_.find(request.key());
   if (is_skipped) {
-    if (known && known->front() < applied.a) return;
+    if (known && known->front() < entry.index) return;
     // A later request has told the session that the client gave this one up. An acknowledgement is judged by itself.
-    if (!known && applied.b < latest) return;
+    if (!known && entry.request < latest) return;
     return violate(applied, servers_.name(applied.node) + " skips " + text(operation) + " at entry " +
-                                std::to_string(applied.a) + " as a duplicate, although no earlier entry executed it");
+                                std::to_string(entry.index) +
+                                " as a duplicate, although no earlier entry executed it");
   }
-  std::int64_t effect = known ? known->front() : applied.a;
+  std::int64_t effect = known ? known->front() : entry.index;
   // A read may come under several keys, such as a shadow request and then the user's own.
   const bool was_only_keyed = known && known->back() == 1;
-  if (was_only_keyed && !is_update(operation)) effect = applied.a;
+  if (was_only_keyed && !is_update(operation)) effect = entry.index;
   if (!known || was_only_keyed) effects_.set(request.key(), {effect, 0});
   if (request != operation) {
     const auto earliest = effects_.find(operation.key());
-    if (!earliest) effects_.set(operation.key(), {applied.a, 1});
-    const std::int64_t first = earliest ? earliest->front() : applied.a;
+    if (!earliest) effects_.set(operation.key(), {entry.index, 1});
+    const std::int64_t first = earliest ? earliest->front() : entry.index;
     if (!known && is_update(operation) &&
-        executed_.is_duplicate(applied.node, {applied.peer, applied.b}, request.number))
+        executed_.is_duplicate(applied.node, {entry.client, entry.request}, request.number))
       effect = first;
   }
-  if (effect == applied.a) return;
+  if (effect == entry.index) return;
   violate(applied, servers_.name(applied.node) + " executes " + text(operation) + " at entry " +
-                       std::to_string(applied.a) + ", although entry " + std::to_string(effect) +
+                       std::to_string(entry.index) + ", although entry " + std::to_string(effect) +
                        " already executed it");
 }
 
@@ -112,15 +114,16 @@ void ExactlyOnce::take_client(const Record& record, std::size_t client) {
     open.clear();
     return;
   }
+  const std::int64_t operation = record.as<records::OfOperation>().operation;
   if (record.kind == RecordKind::invoked) {
-    open.emplace(record.a, record.name != client_history::kGet.id());
+    open.emplace(operation, record.name != client_history::kGet.id());
     return;
   }
-  const auto ended = open.extract(record.a);
+  const auto ended = open.extract(operation);
   if (record.kind != RecordKind::ok || ended.empty() || !ended.mapped()) return;
   judge();
   exercise();
-  const Request request{record.node, record.a};
+  const Request request{record.node, operation};
   if (effects_.find(request.key())) return;
   violate(record, text(request) + " is acknowledged, although no server has executed it");
 }

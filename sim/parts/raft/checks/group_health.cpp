@@ -81,9 +81,10 @@ GroupHealth::Effect GroupHealth::change(const Record& record, Server& server) {
   return Effect::disturbs;
 }
 
-void GroupHealth::take_members(const Record& adopted, Server& server) {
-  const auto members = static_cast<std::uint64_t>(adopted.c);
-  const bool is_first = adopted.a == 0;
+void GroupHealth::take_members(const Record& record, Server& server) {
+  const auto adopted = replicated_log::kConfigurationAdopted.of(record);
+  const auto members = static_cast<std::uint64_t>(adopted.members);
+  const bool is_first = adopted.index == 0;
   if (are_members_told())
     server.members = members;
   else if (!is_first || members != kEveryPosition)
@@ -91,7 +92,7 @@ void GroupHealth::take_members(const Record& adopted, Server& server) {
 }
 
 GroupHealth::Effect GroupHealth::take_fault(const Record& record, const RecordBatch& batch) {
-  if (!may_come_between(NameId{static_cast<std::uint32_t>(record.a)})) return Effect::none;
+  if (!may_come_between(record.as<records::Fault>().verb)) return Effect::none;
   if (active_faults_.empty() && record.time >= calm_from_) disturbed_since_ = record.time;
   int& active = active_faults_[record.name];
   active += record.kind == RecordKind::fault_began ? 1 : -1;
@@ -104,11 +105,11 @@ GroupHealth::Effect GroupHealth::take_fault(const Record& record, const RecordBa
 
 GroupHealth::Effect GroupHealth::take_field(const Record& record, Server& server) {
   if (record.name == election::kRole.id()) {
-    server.is_leader = record.a == election::kLeader.value();
+    server.is_leader = record.as<records::State>().value == election::kLeader.value();
     return Effect::changes;
   }
   if (record.name == election::kTerm.id()) {
-    server.term = record.a;
+    server.term = record.as<records::State>().value;
     return Effect::changes;
   }
   return Effect::none;

@@ -60,7 +60,7 @@ class GroupHealth {
     std::size_t servers = 0, leaders = 0;  // leaders: those that are able
   };
   Effect change(const Record& record, Server& server);
-  void take_members(const Record& adopted, Server& server);
+  void take_members(const Record& record, Server& server);
   Effect take_fault(const Record& record, const RecordBatch& batch);
   void find_connected_majority();
   Effect take_field(const Record& record, Server& server);

@@ -24,37 +24,39 @@ void LeaderCompleteness::on_batch(const RecordBatch& batch) {
 }
 
 void LeaderCompleteness::commit(const Record& record, std::size_t server) {
+  const auto entries = replicated_log::kEntriesCommitted.of(record);
   const LogEntry log = logs_.last(server);
-  if (record.a > log.index) {
-    violate(record, nodes_.name(server) + " marks entry " + std::to_string(record.a) +
+  if (entries.index > log.index) {
+    violate(record, nodes_.name(server) + " marks entry " + std::to_string(entries.index) +
                         " as committed, although its log ends with entry " + std::to_string(log.index));
     return;
   }
-  const LogEntry entry = logs_.tree().at(log, record.a);
+  const LogEntry entry = logs_.tree().at(log, entries.index);
   if (!committed_.empty()) {
     exercise();
     const Committed& before = std::prev(committed_.end())->second;
     const bool agrees = before.last.index <= entry.index ? holds(entry, before.last) : holds(before.last, entry);
     if (!agrees)
-      violate(record, nodes_.name(server) + " commits up to entry " + std::to_string(record.a) +
+      violate(record, nodes_.name(server) + " commits up to entry " + std::to_string(entries.index) +
                           ", but its log lacks entry " + std::to_string(before.last.index) + " of term " +
                           std::to_string(before.entry_term) + ", which was committed earlier");
   }
   // A leader that learns late of what a later one has committed too adds nothing.
-  const auto after = committed_.upper_bound(record.b);
+  const auto after = committed_.upper_bound(entries.term);
   if (after != committed_.begin() && std::prev(after)->second.last.index >= entry.index) return;
-  const std::int64_t entry_term = logs_.tree().term(entry).value_or(record.b);
-  auto place = committed_.insert_or_assign(record.b, Committed{entry, entry_term}).first;
+  const std::int64_t entry_term = logs_.tree().term(entry).value_or(entries.term);
+  auto place = committed_.insert_or_assign(entries.term, Committed{entry, entry_term}).first;
   for (++place; place != committed_.end() && place->second.last.index <= entry.index;) place = committed_.erase(place);
 }
 
 void LeaderCompleteness::judge_leader(const Record& record, std::size_t server) {
-  const auto not_earlier = committed_.lower_bound(record.a);
+  const std::int64_t led_term = election::kBecameLeader.of(record).term;
+  const auto not_earlier = committed_.lower_bound(led_term);
   if (not_earlier == committed_.begin()) return;
   exercise();
   const auto& [term, committed] = *std::prev(not_earlier);
   if (holds(logs_.last(server), committed.last)) return;
-  violate(record, nodes_.name(server) + " leads term " + std::to_string(record.a) + " without entry " +
+  violate(record, nodes_.name(server) + " leads term " + std::to_string(led_term) + " without entry " +
                       std::to_string(committed.last.index) + " of term " + std::to_string(committed.entry_term) +
                       ", committed in term " + std::to_string(term));
 }

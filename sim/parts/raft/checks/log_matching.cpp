@@ -23,7 +23,8 @@ void LogMatching::on_batch(const RecordBatch& batch) {
 }
 
 void LogMatching::report(const Record& record, std::size_t server, LogEntry last, ServerLogs::Clash clash) {
-  const std::string entry = "entry " + std::to_string(record.a) + " of term " + std::to_string(record.b);
+  const auto logged = record.as<replicated_log::LoggedEntry>();
+  const std::string entry = "entry " + std::to_string(logged.index) + " of term " + std::to_string(logged.term);
   switch (clash) {
     case ServerLogs::Clash::other_content:
       violate(record, nodes_.name(server) + " holds " + entry + " with different content than another log");

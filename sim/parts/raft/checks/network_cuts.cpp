@@ -51,7 +51,7 @@ NetworkCuts::Cut NetworkCuts::bridged(const std::vector<NodeId>& bridges) const 
 }
 
 void NetworkCuts::follow(const Record& fault, const RecordBatch& batch) {
-  const NameId verb{static_cast<std::uint32_t>(fault.a)};
+  const NameId verb = fault.as<records::Fault>().verb;
   const auto described = std::ranges::find(batch.descriptions, fault.id, &RecordBatch::Described::record);
   if (servers_.empty() || described == batch.descriptions.end()) return;
   const FaultVictims victims = victims_of(described->description, nodes_);

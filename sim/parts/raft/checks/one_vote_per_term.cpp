@@ -12,14 +12,15 @@ std::string OneVotePerTerm::claim() const {
 
 void OneVotePerTerm::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
-    if (record.kind != RecordKind::event || record.name != election::kVoteGranted.id()) continue;
+    const auto vote = election::kVoteGranted.in(record);
+    if (!vote) continue;
     const auto voter = nodes_.position(record.node);
     if (!voter) continue;
     exercise();
-    const auto [first, is_first] = votes_[*voter].try_emplace(record.a, record.peer);
-    if (is_first || first->second == record.peer) continue;
+    const auto [first, is_first] = votes_[*voter].try_emplace(vote->term, vote->candidate);
+    if (is_first || first->second == vote->candidate) continue;
     violate(record, nodes_.name(*voter) + " voted for " + nodes_.name(first->second) + " and for " +
-                        nodes_.name(record.peer) + " in term " + std::to_string(record.a));
+                        nodes_.name(vote->candidate) + " in term " + std::to_string(vote->term));
   }
 }
 

@@ -3,36 +3,34 @@
 #include <algorithm>
 #include <limits>
 
-#include "parts/raft/log_events.h"
-
 namespace orrery {
 
 std::optional<ServerLogs::Clash> ServerLogs::take(const Record& record, std::size_t server) {
   Log& log = logs_[server];
-  if (record.kind == RecordKind::restarted && record.a == 0) log = {};
+  if (record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk) log = {};
   if (record.kind != RecordKind::event) return std::nullopt;
-  if (record.name == replicated_log::kEntryAppended.id()) return append(log, record);
-  if (record.name == replicated_log::kLogTruncated.id()) {
-    if (record.a < log.last.index) log.last = tree_.at(log.last, std::max<std::int64_t>(record.a, 0));
-  } else if (record.name == replicated_log::kLogRecalled.id()) {
-    recall(log, record);
-  } else if (record.name == replicated_log::kEntryRecalled.id()) {
-    return recall_entry(log, record);
-  } else if (record.name == replicated_log::kSnapshotTaken.id()) {
-    log.snapshot = record.a;
+  if (const auto appended = replicated_log::kEntryAppended.in(record)) return append(log, *appended);
+  if (const auto truncated = replicated_log::kLogTruncated.in(record)) {
+    if (truncated->index < log.last.index) log.last = tree_.at(log.last, std::max<std::int64_t>(truncated->index, 0));
+  } else if (const auto recalled = replicated_log::kLogRecalled.in(record)) {
+    recall(log, *recalled);
+  } else if (const auto last = replicated_log::kEntryRecalled.in(record)) {
+    return recall_entry(log, *last);
+  } else if (const auto taken = replicated_log::kSnapshotTaken.in(record)) {
+    log.snapshot = taken->index;
     forget();
-  } else if (record.name == replicated_log::kSnapshotInstalled.id()) {
-    return install(log, record);
+  } else if (const auto installed = replicated_log::kSnapshotInstalled.in(record)) {
+    return install(log, *installed);
   }
   return std::nullopt;
 }
 
-std::optional<ServerLogs::Clash> ServerLogs::append(Log& log, const Record& record) {
-  const bool is_next = record.a == log.last.index + 1;
+std::optional<ServerLogs::Clash> ServerLogs::append(Log& log, const replicated_log::LoggedEntry& entry) {
+  const bool is_next = entry.index == log.last.index + 1;
   LogEntry predecessor = log.last;
-  if (record.a <= log.last.index) predecessor = tree_.at(log.last, std::max<std::int64_t>(record.a - 1, 0));
-  if (record.a > log.last.index + 1) predecessor = {record.a - 1, LogEntry::kUnknown};
-  const LogTree::Appended appended = tree_.append(predecessor, record.b, record.c);
+  if (entry.index <= log.last.index) predecessor = tree_.at(log.last, std::max<std::int64_t>(entry.index - 1, 0));
+  if (entry.index > log.last.index + 1) predecessor = {entry.index - 1, LogEntry::kUnknown};
+  const LogTree::Appended appended = tree_.append(predecessor, entry.term, entry.digest);
   log.last = appended.entry;
   if (!is_next) return Clash::not_next;
   switch (appended.match) {
@@ -43,31 +41,32 @@ std::optional<ServerLogs::Clash> ServerLogs::append(Log& log, const Record& reco
   return std::nullopt;
 }
 
-void ServerLogs::recall(Log& log, const Record& record) {
-  log.snapshot = record.b;
-  log.last = record.a <= log.last.index ? tree_.at(log.last, record.a) : LogEntry{record.a, LogEntry::kUnknown};
+void ServerLogs::recall(Log& log, const replicated_log::LogRecalled& recalled) {
+  log.snapshot = recalled.snapshot_index;
+  const std::int64_t last = recalled.last_index;
+  log.last = last <= log.last.index ? tree_.at(log.last, last) : LogEntry{last, LogEntry::kUnknown};
   forget();
 }
 
-std::optional<ServerLogs::Clash> ServerLogs::recall_entry(Log& log, const Record& record) {
-  if (log.last.index == record.a && tree_.term(log.last) == record.b) return std::nullopt;
-  if (record.a < tree_.first()) return std::nullopt;
-  const auto found = tree_.find(record.a, record.b);
-  log.last = found.value_or(LogEntry{record.a, LogEntry::kUnknown});
+std::optional<ServerLogs::Clash> ServerLogs::recall_entry(Log& log, const replicated_log::LoggedEntry& entry) {
+  if (log.last.index == entry.index && tree_.term(log.last) == entry.term) return std::nullopt;
+  if (entry.index < tree_.first()) return std::nullopt;
+  const auto found = tree_.find(entry.index, entry.term);
+  log.last = found.value_or(LogEntry{entry.index, LogEntry::kUnknown});
   if (!found) return Clash::never_appended;
   return std::nullopt;
 }
 
-std::optional<ServerLogs::Clash> ServerLogs::install(Log& log, const Record& record) {
-  log.snapshot = record.a;
+std::optional<ServerLogs::Clash> ServerLogs::install(Log& log, const replicated_log::LoggedEntry& entry) {
+  log.snapshot = entry.index;
   std::optional<Clash> clash;
   const LogEntry own =
-      record.a <= log.last.index ? tree_.at(log.last, record.a) : LogEntry{record.a, LogEntry::kUnknown};
+      entry.index <= log.last.index ? tree_.at(log.last, entry.index) : LogEntry{entry.index, LogEntry::kUnknown};
   // What follows upon the snapshot's last entry stays in the log, what follows upon another does not (Raft, figure 13).
-  if (tree_.term(own) != record.b) {
-    const auto found = tree_.find(record.a, record.b);
-    log.last = found.value_or(LogEntry{record.a, LogEntry::kUnknown});
-    if (!found && record.a >= tree_.first()) clash = Clash::never_appended;
+  if (tree_.term(own) != entry.term) {
+    const auto found = tree_.find(entry.index, entry.term);
+    log.last = found.value_or(LogEntry{entry.index, LogEntry::kUnknown});
+    if (!found && entry.index >= tree_.first()) clash = Clash::never_appended;
   }
   forget();
   return clash;

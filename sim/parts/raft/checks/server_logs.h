@@ -7,6 +7,7 @@
 
 #include "base/core/record.h"
 #include "parts/raft/checks/log_tree.h"
+#include "parts/raft/log_events.h"
 
 namespace orrery {
 
@@ -33,10 +34,10 @@ class ServerLogs {
     LogEntry last;
     std::int64_t snapshot = 0;  // last index that its snapshot covers
   };
-  std::optional<Clash> append(Log& log, const Record& record);
-  void recall(Log& log, const Record& record);
-  std::optional<Clash> recall_entry(Log& log, const Record& record);
-  std::optional<Clash> install(Log& log, const Record& record);
+  std::optional<Clash> append(Log& log, const replicated_log::LoggedEntry& entry);
+  void recall(Log& log, const replicated_log::LogRecalled& recalled);
+  std::optional<Clash> recall_entry(Log& log, const replicated_log::LoggedEntry& entry);
+  std::optional<Clash> install(Log& log, const replicated_log::LoggedEntry& entry);
   void forget();
 
   LogTree tree_;

@@ -22,7 +22,9 @@ void StateMachineSafety::on_batch(const RecordBatch& batch) {
       take(record, *server);
     else
       // Without its disk it comes back with nothing.
-      servers_[*server] = record.a == 0 ? Server() : Server{0, servers_[*server].snapshot, servers_[*server].has_log};
+      servers_[*server] = record.as<records::Restarted>().has_disk
+                              ? Server{0, servers_[*server].snapshot, servers_[*server].has_log}
+                              : Server();
   }
 }
 
@@ -32,53 +34,55 @@ void StateMachineSafety::take(const Record& record, std::size_t position) {
     apply(record, position);
   } else if (record.name == replicated_log::kEntryAppended.id()) {
     server.has_log = true;
-  } else if (record.name == replicated_log::kEntriesCommitted.id()) {
-    committed_ = std::max(committed_, record.a);
-  } else if (record.name == replicated_log::kLogRecalled.id()) {
-    if (record.b > 0) compare_snapshot(record, position, record.b);
-    server = {record.b, record.b, record.a > 0};
-  } else if (record.name == replicated_log::kSnapshotTaken.id()) {
-    compare_snapshot(record, position, record.a);
-    server.snapshot = record.a;
+  } else if (const auto committed = replicated_log::kEntriesCommitted.in(record)) {
+    committed_ = std::max(committed_, committed->index);
+  } else if (const auto recalled = replicated_log::kLogRecalled.in(record)) {
+    if (recalled->snapshot_index > 0) compare_snapshot(record, position, recalled->snapshot_index, recalled->digest);
+    server = {recalled->snapshot_index, recalled->snapshot_index, recalled->last_index > 0};
+  } else if (const auto taken = replicated_log::kSnapshotTaken.in(record)) {
+    compare_snapshot(record, position, taken->index, taken->digest);
+    server.snapshot = taken->index;
     forget();
-  } else if (record.name == replicated_log::kSnapshotInstalled.id()) {
-    compare_snapshot(record, position, record.a);
-    server = {record.a, record.a, true};
+  } else if (const auto installed = replicated_log::kSnapshotInstalled.in(record)) {
+    compare_snapshot(record, position, installed->index, installed->digest);
+    server = {installed->index, installed->index, true};
     forget();
   }
 }
 
 void StateMachineSafety::apply(const Record& record, std::size_t position) {
+  const auto applied = replicated_log::kEntryApplied.of(record);
   Server& server = servers_[position];
-  const std::string entry = "entry " + std::to_string(record.a);
-  if (record.a != server.applied + 1)
+  const std::string entry = "entry " + std::to_string(applied.index);
+  if (applied.index != server.applied + 1)
     violate(record, nodes_.name(position) + " applies " + entry + " after entry " + std::to_string(server.applied));
-  server.applied = record.a;
-  if (record.a > committed_)
+  server.applied = applied.index;
+  if (applied.index > committed_)
     violate(record, nodes_.name(position) + " applies " + entry + " before any leader has committed it");
   // After a gap there is nothing to compare with, nor to keep.
-  if (record.a == first_ + static_cast<std::int64_t>(applied_.size())) applied_.emplace_back();
-  std::optional<Applied>* place = place_of(record.a);
+  if (applied.index == first_ + static_cast<std::int64_t>(applied_.size())) applied_.emplace_back();
+  std::optional<Applied>* place = place_of(applied.index);
   if (place == nullptr) return;
   if (!place->has_value()) {
-    *place = Applied{record.peer, record.b, record.c, position};
+    *place = Applied{applied.client, applied.request, applied.digest, position};
     return;
   }
   const Applied& known = **place;
   exercise();
-  if (known.client != record.peer || known.number != record.b)
+  if (known.client != applied.client || known.number != applied.request)
     violate(record,
             nodes_.name(position) + " and " + nodes_.name(known.server) + " apply different requests as " + entry);
-  else if (known.digest != record.c)
+  else if (known.digest != applied.digest)
     violate(record,
             nodes_.name(position) + " and " + nodes_.name(known.server) + " are in different states after " + entry);
 }
 
-void StateMachineSafety::compare_snapshot(const Record& record, std::size_t position, std::int64_t index) {
+void StateMachineSafety::compare_snapshot(const Record& record, std::size_t position, std::int64_t index,
+                                          std::int64_t digest) {
   const std::optional<Applied>* known = place_of(index);
   if (known == nullptr || !known->has_value()) return;
   exercise();
-  if ((*known)->digest == record.c) return;
+  if ((*known)->digest == digest) return;
   violate(record, nodes_.name(position) + "'s snapshot up to entry " + std::to_string(index) +
                       " differs from the state of " + nodes_.name((*known)->server) + " after that entry");
 }

@@ -44,7 +44,7 @@ class StateMachineSafety final : public Checker {
   void take(const Record& record, std::size_t server);
   void apply(const Record& record, std::size_t server);
   // Compares the state that a snapshot holds.
-  void compare_snapshot(const Record& record, std::size_t server, std::int64_t index);
+  void compare_snapshot(const Record& record, std::size_t server, std::int64_t index, std::int64_t digest);
   std::optional<Applied>* place_of(std::int64_t index);  // nullptr where it is forgotten or not yet reached
   void forget();
 

@@ -28,7 +28,7 @@ void CassandraNode::on_start(Context& ctx) {
   start(ctx, ctx.clock() > Instant::start());
   if (ctx.position() > 0) return;
   for (const ShardMap::Entry& arc : gossiper_.ring().arcs())
-    ctx.record(sharding::kPlaced, arc.owner, arc.range.from, arc.range.to);
+    ctx.record(sharding::kPlaced, {.owner = arc.owner, .start = arc.range.from, .end = arc.range.to});
 }
 
 void CassandraNode::start(Context& ctx, bool is_restart) {

@@ -73,8 +73,8 @@ void Coordinator::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
       held_.emplace_back(from, call);
       return;
     }
-    ctx.record(quorum::kUnavailable, call.origin.client, call.origin.operation,
-               static_cast<std::int64_t>(call.consistency));
+    ctx.record(quorum::kUnavailable,
+               {.client = call.origin.client, .operation = call.origin.operation, .consistency = call.consistency});
     spans::blame(ctx, call.origin, quorum::kUnavailable);
     return server_.respond(ctx, from, {call.from, AnswerStatus::rejected});
   }
@@ -154,7 +154,7 @@ void Coordinator::on_row(Context& ctx, NodeId from, const QuorumRow& row) {
   const std::int64_t key = request.call.operation.key;
   for (const auto& [node, stored] : std::exchange(request.rows, {})) {
     if (request.row.supersedes(stored)) {
-      ctx.record(quorum::kReadRepaired, node, key);
+      ctx.record(quorum::kReadRepaired, {.replica = node, .key = key});
       ask(ctx, request, node, write_time_, request.row.as_write(key, row.number));
     } else {
       request.holders.push_back(node);
@@ -172,7 +172,7 @@ void Coordinator::on_written(Context& ctx, NodeId from, const QuorumWritten& wri
   request.holders.push_back(from);
   const bool is_shadowed = written.version > std::max(last_timestamp_, ctx.wall_clock().nanoseconds());
   if (request.is_write && is_shadowed && !std::exchange(request.is_shadowed, true))
-    ctx.record(quorum::kWriteShadowed, from, request.call.operation.key);
+    ctx.record(quorum::kWriteShadowed, {.replica = from, .key = request.call.operation.key});
   advance(ctx, written.number);
 }
 
@@ -216,8 +216,10 @@ void Coordinator::respond(Context& ctx, Request& request, bool is_ok) {
   const ServiceCall& call = request.call;
   spans::end_quorum(ctx, call.origin, is_ok);
   if (is_ok)
-    ctx.record(quorum::kLevelReached, call.origin.client, call.origin.operation,
-               static_cast<std::int64_t>(call.consistency), replication_.datacenter_of(ctx.self()));
+    ctx.record(quorum::kLevelReached, {.client = call.origin.client,
+                                       .operation = call.origin.operation,
+                                       .consistency = call.consistency,
+                                       .datacenter = replication_.datacenter_of(ctx.self())});
   if (is_ok && request.is_write)
     journal(ctx).stamped(ctx.self(), call.origin, call.operation, request.row.version, true);
   const Result result =

@@ -75,7 +75,7 @@ void Gossiper::detect_failures(Context& ctx) {
     if (silence > down_after_) mark(ctx, node, false);
     if (silence <= drop_joiner_after_ || status(node) != RingStatus::joining) continue;
     peers_[position(node)].is_dropped = true;
-    ctx.record(quorum::kJoinerDropped, node);
+    ctx.record(quorum::kJoinerDropped, {.endpoint = node});
     rebuild_rings(ctx);
   }
 }
@@ -83,7 +83,7 @@ void Gossiper::detect_failures(Context& ctx) {
 void Gossiper::mark(Context& ctx, NodeId node, bool is_alive) {
   if (is_up(node) == is_alive) return;
   peers_[position(node)].down_since = is_alive ? std::nullopt : std::optional(ctx.clock());
-  ctx.record(is_alive ? quorum::kMarkedUp : quorum::kMarkedDown, node);
+  ctx.record(is_alive ? quorum::kMarkedUp : quorum::kMarkedDown, {.endpoint = node});
 }
 
 // A node that lost its disk also learns its own status from the others.

@@ -30,14 +30,14 @@ void HintedHandoff::start(Context& ctx) {
 bool HintedHandoff::store(Context& ctx, NodeId replica, const QuorumWrite& write) {
   if (!is_enabled_) return false;
   if (gossiper_.downtime(ctx, replica) > window_) {
-    if (past_window_.insert(replica).second) ctx.record(quorum::kHintWindowExceeded, replica);
+    if (past_window_.insert(replica).second) ctx.record(quorum::kHintWindowExceeded, {.endpoint = replica});
     return false;
   }
   past_window_.erase(replica);
   backlogs_[replica].hints.push_back(ctx.storage().length(kHintLog));
   ctx.storage().append(kHintLog, Hint{replica, write, ctx.wall_clock()}, quorum::kRowSize);
   storage_.wrote(ctx);
-  ctx.record(quorum::kHintStored, replica, write.key);
+  ctx.record(quorum::kHintStored, {.replica = replica, .key = write.key});
   return true;
 }
 
@@ -74,7 +74,8 @@ void HintedHandoff::on_applied(Context& ctx, NodeId from, const HintsApplied& ap
   Backlog& backlog = found->second;
   backlog.delivered += applied.rows;
   const bool is_last = backlog.in_flight == backlog.hints.size();
-  if (is_last && backlog.delivered > 0) ctx.record(quorum::kHintsDelivered, from, backlog.delivered);
+  if (is_last && backlog.delivered > 0)
+    ctx.record(quorum::kHintsDelivered, {.replica = from, .hints = backlog.delivered});
   remove(ctx, from, std::exchange(backlog.in_flight, 0));
   if (!is_last) send_batch(ctx, from, backlog);
 }

@@ -86,7 +86,7 @@ void RangeMovement::join_without_bootstrap(Context& ctx) {
   const TokenRing before = gossiper_.ring();
   gossiper_.set_status(ctx, RingStatus::normal);
   arcs_ = before.changing_arcs(gossiper_.ring(), ctx.self());
-  ctx.record(quorum::kBootstrapSkipped, kNoNode);
+  ctx.record(quorum::kBootstrapSkipped);
   record_change(ctx);
 }
 
@@ -104,7 +104,7 @@ void RangeMovement::announce(Context& ctx, bool joins) {
     return abort(ctx, Setback::other_change, other);
   if (!joins && leaves_too_few(ctx)) return abort(ctx, Setback::too_few_nodes, kNoNode);
   phase_ = Phase::announced;
-  ctx.record(quorum::kChangeAnnounced, kNoNode, joins ? 1 : 0);
+  ctx.record(quorum::kChangeAnnounced, {.is_joining = joins});
   gossiper_.set_status(ctx, joins ? RingStatus::joining : RingStatus::leaving);
   delay_timer_ = ctx.set_timer(kRingDelayTimer, ring_delay_);
 }
@@ -143,7 +143,7 @@ void RangeMovement::start_streams(Context& ctx) {
   phase_ = Phase::streaming;
   session_ = ctx.clock().nanoseconds();
   arcs_ = gossiper_.ring().changing_arcs(gossiper_.next_ring(), ctx.self());
-  ctx.record(joins_ ? quorum::kJoins : quorum::kLeaves, kNoNode, gossiper_.epoch());
+  ctx.record(joins_ ? quorum::kJoins : quorum::kLeaves, {.epoch = gossiper_.epoch()});
   record_arcs(ctx, sharding::kMoveOrdered);
   for (auto& [peer, ranges] : *plan) {
     streams_[peer] = {gossiper_.generation(peer), ctx.clock()};
@@ -230,7 +230,7 @@ void RangeMovement::on_reset(Context& ctx, NodeId peer) {
 
 void RangeMovement::on_round(Context& ctx, bool was_heard) {
   std::erase_if(commands_, [&](const auto& command) {
-    if (!gossiper_.is_up(command.first)) ctx.record(quorum::kCommandUndelivered, command.first);
+    if (!gossiper_.is_up(command.first)) ctx.record(quorum::kCommandUndelivered, {.endpoint = command.first});
     return !gossiper_.is_up(command.first);
   });
   for (const auto& [node, command] : commands_)
@@ -271,14 +271,15 @@ void RangeMovement::finish(Context& ctx) {
 void RangeMovement::record_change(Context& ctx) {
   record_arcs(ctx, sharding::kPlaced);
   arcs_.clear();
-  ctx.record(quorum::kChanged, kNoNode, std::ssize(gossiper_.ring().tokens()) / TokenRing::kTokens, joins_ ? 1 : 0);
+  ctx.record(quorum::kChanged,
+             {.members = std::ssize(gossiper_.ring().tokens()) / TokenRing::kTokens, .is_member = joins_});
 }
 
 void RangeMovement::abort(Context& ctx, Setback why, NodeId culprit) {
-  const DomainEvent& of_join = why == Setback::timed_out   ? quorum::kJoinTimedOut
-                               : why == Setback::cancelled ? quorum::kJoinCancelled
-                                                           : quorum::kJoinFailed;
-  ctx.record(joins_ ? of_join : quorum::kLeaveFailed, culprit, static_cast<std::int64_t>(why));
+  const auto& of_join = why == Setback::timed_out   ? quorum::kJoinTimedOut
+                        : why == Setback::cancelled ? quorum::kJoinCancelled
+                                                    : quorum::kJoinFailed;
+  ctx.record(joins_ ? of_join : quorum::kLeaveFailed, {.culprit = culprit, .reason = why});
   record_arcs(ctx, sharding::kMoveCancelled);
   arcs_.clear();
   phase_ = Phase::idle;
@@ -288,9 +289,9 @@ void RangeMovement::abort(Context& ctx, Setback why, NodeId culprit) {
     gossiper_.set_status(ctx, joins_ ? RingStatus::outside : RingStatus::normal);
 }
 
-void RangeMovement::record_arcs(Context& ctx, const DomainEvent& event) const {
+void RangeMovement::record_arcs(Context& ctx, const EventOf<sharding::RangePlacement>& event) const {
   for (const ShardMap::Entry& arc : arcs_)
-    ctx.record(event, arc.owner, arc.range.from, arc.range.to, gossiper_.epoch());
+    ctx.record(event, {.owner = arc.owner, .start = arc.range.from, .end = arc.range.to, .epoch = gossiper_.epoch()});
 }
 
 }  // namespace orrery::cassandra

@@ -60,7 +60,7 @@ class RangeMovement {
   void finish(Context& ctx);
   void record_change(Context& ctx);
   void abort(Context& ctx, quorum::Setback why, NodeId culprit);
-  void record_arcs(Context& ctx, const DomainEvent& event) const;
+  void record_arcs(Context& ctx, const EventOf<sharding::RangePlacement>& event) const;
 
   const Duration ring_delay_, stream_timeout_;
   const bool is_strict_, bootstraps_, retries_;

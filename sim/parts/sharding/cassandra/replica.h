@@ -57,7 +57,7 @@ class Replica {
       persist_row(ctx.storage(), write);
       wrote(ctx);
     }
-    if (resurrected > 0) ctx.record(quorum::kReturned, from, resurrected);
+    if (resurrected > 0) ctx.record(quorum::kReturned, {.source = from, .rows = resurrected});
   }
   // Runs the action when the writes so far may be acknowledged: at once with periodic syncs.
   void when_committed(Context& ctx, Action action) {

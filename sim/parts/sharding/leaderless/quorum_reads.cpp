@@ -20,63 +20,68 @@ std::string QuorumReads::claim() const {
 
 void QuorumReads::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
-    if (record.kind == RecordKind::event && record.name == quorum::kLevelReached.id()) on_level_reached(record);
+    if (quorum::kLevelReached.is(record)) on_level_reached(record);
     if (!clients_.position(record.node)) continue;
     if (record.kind == RecordKind::invoked) on_invoked(record);
     if (record.kind == RecordKind::ok) on_ok(record);
-    if (record.kind == RecordKind::failed || record.kind == RecordKind::info) open_.erase({record.node, record.a});
+    if (record.kind == RecordKind::failed || record.kind == RecordKind::info)
+      open_.erase({record.node, record.as<records::Completed>().operation});
   }
 }
 
 void QuorumReads::on_invoked(const Record& record) {
-  Open& operation = open_[{record.node, record.a}] = {record.b, record.name == client_history::kGet.id(),
-                                                      record.name == store_operations::kDelete.id()};
+  const auto invoked = record.as<records::Invoked>();
+  Open& operation = open_[{record.node, invoked.operation}] = {invoked.key, record.name == client_history::kGet.id(),
+                                                               record.name == store_operations::kDelete.id()};
   Key& key = keys_[operation.key];
   if (operation.is_read) operation.before = key.versions;
   if (operation.is_deletion) ++key.open_deletions;
 }
 
 void QuorumReads::on_level_reached(const Record& record) {
-  const auto found = open_.find({record.peer, record.a});
+  const auto reached = quorum::kLevelReached.of(record);
+  const auto found = open_.find({reached.client, reached.operation});
   if (found == open_.end()) return;
   Open& operation = found->second;
-  const cassandra::Demand demand = replication_.demand(static_cast<Consistency>(record.b), !operation.is_read,
-                                                       static_cast<cassandra::Datacenter>(record.c));
+  const cassandra::Demand demand = replication_.demand(reached.consistency, !operation.is_read, reached.datacenter);
   const auto number = static_cast<std::size_t>(std::ranges::find(demands_, demand) - demands_.begin());
   if (number == demands_.size()) demands_.push_back(demand);
   if (std::exchange(operation.demand, number).value_or(number) != number) operation.is_ambiguous = true;
 }
 
 void QuorumReads::on_ok(const Record& record) {
-  const auto ended = open_.extract({record.node, record.a});
+  const auto completed = record.as<records::Completed>();
+  const auto ended = open_.extract({record.node, completed.operation});
   if (ended.empty()) return;
   const Open& operation = ended.mapped();
   Key& key = keys_[operation.key];
   if (operation.is_deletion) {
     --key.open_deletions;
-    key.deleted = std::max(key.deleted, record.b);
+    key.deleted = std::max(key.deleted, completed.version);
   }
   if (!operation.demand || operation.is_ambiguous) return;
   const std::size_t demand = *operation.demand;
   if (operation.is_read) judge(record, operation, demand);
-  if (operation.is_read == (meets_ == Meets::reads)) key.versions[demand] = std::max(key.versions[demand], record.b);
+  if (operation.is_read == (meets_ == Meets::reads))
+    key.versions[demand] = std::max(key.versions[demand], completed.version);
 }
 
 void QuorumReads::judge(const Record& record, const Open& read, std::size_t demand) {
   exercise();
+  const std::int64_t returned = record.as<records::Completed>().version;
   std::int64_t least = 0;
   for (const auto& [other, version] : read.before)
     if (replication_.overlap(demands_[demand], demands_[other])) least = std::max(least, version);
   // Once a tombstone is purged, nothing is left of the key.
   const Key& key = keys_[read.key];
-  const bool may_be_purged = record.b == 0 && (key.deleted >= least || key.open_deletions > 0);
-  if (record.b >= least || may_be_purged) return;
+  const bool may_be_purged = returned == 0 && (key.deleted >= least || key.open_deletions > 0);
+  if (returned >= least || may_be_purged) return;
   const auto time_of = [](std::int64_t version) { return to_text(Instant::start() + Duration::nanoseconds(version)); };
   const std::string_view earlier = meets_ == Meets::reads ? "an earlier read returned it as of"
                                    : key.deleted == least ? "the key was deleted at"
                                                           : "the key was written at";
   violate(record, fmt::format("{} reads key {} as of {}, but {} {}", clients_.name(record.node), read.key,
-                              time_of(record.b), earlier, time_of(least)));
+                              time_of(returned), earlier, time_of(least)));
 }
 
 }  // namespace orrery

@@ -129,7 +129,7 @@ void ChangRoberts::send_hop(Context& ctx, Hop hop) {
 
 void ChangRoberts::skip_receiver(Context& ctx, Hop hop) {
   const NodeId silent = ring_neighbour(ctx, hop.distance++);
-  ctx.record(kSuccessorSkipped, silent);
+  ctx.record(kSuccessorSkipped, {.successor = silent});
   if (silent != hop.named.node) return send_hop(ctx, hop);
   if (!hop.is_announcement && is_participant_ && !is_own_id_highest_) start_election(ctx);
 }

@@ -8,16 +8,30 @@ namespace orrery::election {
 inline constexpr Field kElectionId{"election_id", ValueType::integer};
 inline constexpr Field kKnownLeader{"known_leader", ValueType::node};  // kNoNode during an election
 
-inline constexpr DomainEvent kElectionCalled{"election_called", Tone::undecided, Weight::story, "starts an election"};
-// a: a Victory.
+inline constexpr EventOf<> kElectionCalled{"election_called", Tone::undecided, Weight::story, "starts an election"};
+
 enum class Victory : std::uint8_t { highest_id, unanswered, round_trip };
-inline constexpr DomainEvent kDeclaredLeader{
+struct DeclaredLeader {
+  Victory victory = {};
+  ORRERY_FIELDS(_, victory, _, _);
+};
+inline constexpr EventOf<DeclaredLeader> kDeclaredLeader{
     "declared_leader", Tone::in_charge, Weight::story,
-    "declares itself leader: {a|no node has a higher id|no node with a higher id answered|its id has travelled around "
-    "the ring}"};
-inline constexpr DomainEvent kLeadershipYielded{"leadership_yielded", Tone::serving, Weight::story,
-                                                "steps down: {peer} has a higher id"};
-inline constexpr DomainEvent kSuccessorSkipped{"successor_skipped", Tone::plain, Weight::detail,
-                                               "skips {peer} in the ring: no acknowledgement"};
+    "declares itself leader: {victory|no node has a higher id|no node with a higher id answered|its id has travelled "
+    "around the ring}"};
+
+struct LeadershipYielded {
+  NodeId higher_node = kNoNode;
+  ORRERY_FIELDS(higher_node, _, _, _);
+};
+inline constexpr EventOf<LeadershipYielded> kLeadershipYielded{"leadership_yielded", Tone::serving, Weight::story,
+                                                               "steps down: {higher_node} has a higher id"};
+
+struct SuccessorSkipped {
+  NodeId successor = kNoNode;
+  ORRERY_FIELDS(successor, _, _, _);
+};
+inline constexpr EventOf<SuccessorSkipped> kSuccessorSkipped{"successor_skipped", Tone::plain, Weight::detail,
+                                                             "skips {successor} in the ring: no acknowledgement"};
 
 }  // namespace orrery::election

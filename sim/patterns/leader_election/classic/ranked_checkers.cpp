@@ -27,8 +27,9 @@ class HighestIdWins final : public EventualGoal {
 
  private:
   void on_field(const Record& record, std::size_t node) override {
-    if (record.name == election::kElectionId.id()) ids_[node] = record.a;
-    if (record.name == election::kKnownLeader.id()) leaders_[node] = NodeId{static_cast<std::uint32_t>(record.a)};
+    const std::int64_t value = record.as<records::State>().value;
+    if (record.name == election::kElectionId.id()) ids_[node] = value;
+    if (record.name == election::kKnownLeader.id()) leaders_[node] = NodeId{static_cast<std::uint32_t>(value)};
   }
   void on_crash(std::size_t node) override {
     ids_[node] = 0;

@@ -78,7 +78,7 @@ void RankedNode::on_timer(Context& ctx, TimerId timer) {
 
 void RankedNode::follow(Context& ctx, Contender leader) {
   if (leader.node != leader_.node) {
-    if (is_leader()) ctx.record(kLeadershipYielded, leader.node);
+    if (is_leader()) ctx.record(kLeadershipYielded, {.higher_node = leader.node});
     ctx.expose(kCandidateRole, kFollower);
   }
   set_leader(ctx, leader);
@@ -90,20 +90,20 @@ void RankedNode::become_candidate(Context& ctx) {
   ctx.expose(kCandidateRole, kCandidate);
   set_leader(ctx, {});
   ctx.cancel_timer(election_timer_);
-  ctx.record(kElectionCalled, kNoNode);
+  ctx.record(kElectionCalled);
 }
 
 void RankedNode::become_leader(Context& ctx, Victory victory) {
   if (is_leader()) return;
   ctx.expose(kCandidateRole, kLeader);
   set_leader(ctx, self_);
-  ctx.record(kDeclaredLeader, kNoNode, static_cast<std::int64_t>(victory));
+  ctx.record(kDeclaredLeader, {.victory = victory});
   ctx.cancel_timer(election_timer_);
   heartbeat_timer_ = ctx.set_timer(kLeaderBeat, heartbeat_);
 }
 
 void RankedNode::defer_to(Context& ctx, NodeId higher) {
-  if (is_leader()) ctx.record(kLeadershipYielded, higher);
+  if (is_leader()) ctx.record(kLeadershipYielded, {.higher_node = higher});
   ctx.expose(kCandidateRole, kFollower);
   set_leader(ctx, {});
 }

@@ -24,10 +24,12 @@ class VersionChecker : public Checker {
 
  protected:
   void follow(const Record& record) {
-    if (record.kind != RecordKind::event || record.b != key_) return;
-    if (record.name == kConfigCommitted.id()) committed_ = std::max(committed_, record.a);
+    if (record.kind != RecordKind::event) return;
+    const auto [version, key] = record.as<ConfigVersion>();
+    if (key != key_) return;
+    if (record.name == kConfigCommitted.id()) committed_ = std::max(committed_, version);
     if (record.name != kConfigWatched.id() && record.name != kConfigReceived.id()) return;
-    if (const auto watcher = nodes_.position(record.node)) versions_[*watcher] = record.a;
+    if (const auto watcher = nodes_.position(record.node)) versions_[*watcher] = version;
   }
 
   CheckedNodes nodes_;
@@ -60,10 +62,10 @@ class ConfigOrder final : public VersionChecker {
     const auto watcher = nodes_.position(received.node);
     if (!watcher) return;
     exercise();
-    const std::string head =
-        fmt::format("{} applies version {} of its configuration", nodes_.name(*watcher), received.a);
-    if (received.a > committed_) violate(received, head + ", which is not committed");
-    if (received.a <= versions_[*watcher])
+    const std::int64_t version = kConfigReceived.of(received).config_version;
+    const std::string head = fmt::format("{} applies version {} of its configuration", nodes_.name(*watcher), version);
+    if (version > committed_) violate(received, head + ", which is not committed");
+    if (version <= versions_[*watcher])
       violate(received, fmt::format("{} after version {}", head, versions_[*watcher]));
   }
 };
@@ -94,7 +96,9 @@ class ConfigConvergence final : public VersionChecker {
       const bool disturbs_servers = health_.take(record, servers_) == GroupHealth::Effect::disturbs;
       const bool is_newly_due = committed_ > before && deadline_ == Instant::max();
       if (disturbs_watchers(record) || disturbs_servers || is_newly_due) restart_limit(record);
-      if (record.name == kConfigReceived.id() && record.a == committed_ && nodes_.position(record.node)) exercise();
+      if (record.name == kConfigReceived.id() && kConfigReceived.of(record).config_version == committed_ &&
+          nodes_.position(record.node))
+        exercise();
     }
   }
   void on_finish(Instant end) override {
@@ -104,7 +108,8 @@ class ConfigConvergence final : public VersionChecker {
  private:
   bool disturbs_watchers(const Record& record) {
     using enum RecordKind;
-    if ((record.kind == fault_began || record.kind == fault_ended) && record.a == std::int64_t(name_id("outage"))) {
+    if ((record.kind == fault_began || record.kind == fault_ended) &&
+        record.as<records::Fault>().verb == name_id("outage")) {
       outages_ += record.kind == fault_began ? 1 : -1;
       return true;
     }

@@ -31,20 +31,20 @@ class ConfigHistory {
   Change follow(const Record& record) {
     if (record.kind == RecordKind::crashed) return instances_.erase(record.node) > 0 ? Change::stopped : Change::none;
     if (record.kind != RecordKind::event) return Change::none;
-    if (record.name == kConfigCommitted.id() && record.a > version_of(record.b)) {
-      commits_[record.b][record.a] = record.time;
+    if (const auto commit = kConfigCommitted.in(record); commit && commit->config_version > version_of(commit->key)) {
+      commits_[commit->key][commit->config_version] = record.time;
       return Change::committed;
     }
-    if (record.name == kConfigWatched.id()) {
-      instances_[record.node] = {record.b};
+    if (const auto watched = kConfigWatched.in(record)) {
+      instances_[record.node] = {watched->key};
       return Change::watching;
     }
     if (record.name == calls::kPoliciesRefused.id()) instances_[record.node].refused_in = record.cause;
     if (record.name != kConfigReceived.id()) return Change::none;
     Instance& instance = instances_[record.node];
-    instance.received = record.a;
+    instance.received = kConfigReceived.of(record).config_version;
     if (instance.refused_in == record.cause) return Change::rejected;
-    instance.applied = record.a;
+    instance.applied = instance.received;
     return Change::applied;
   }
 

@@ -65,7 +65,7 @@ class ConfigMeasure final : public Measure {
     if (found == instances_.end()) return;
     Instance& instance = found->second;
     if (record.name == calls::kAttempted.id() && instance.is_stale) stale_attempts_.add(record.time);
-    if (change == watching) instance.sampled = history_.version_of(record.b);
+    if (change == watching) instance.sampled = history_.version_of(kConfigWatched.of(record).key);
     if (change == applied) sample_propagation(instance, record);
     if (change != none) update(record.node, instance, record.time);
   }
@@ -87,7 +87,7 @@ class ConfigMeasure final : public Measure {
 
   void sample_propagation(Instance& instance, const Record& applied) {
     const std::int64_t key = history_.instance(applied.node).key;
-    while (instance.sampled < std::min(applied.a, history_.version_of(key)))
+    while (instance.sampled < std::min(kConfigReceived.of(applied).config_version, history_.version_of(key)))
       propagation_.add(applied.time, (applied.time - history_.commit_time(key, ++instance.sampled)).nanoseconds());
   }
 

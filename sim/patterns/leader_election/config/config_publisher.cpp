@@ -88,7 +88,7 @@ void Publisher::read(Context& ctx) {
 }
 
 void Publisher::finish(Context& ctx) {
-  ctx.record(kConfigPublished, kNoNode, version_, key_id(group_, updates_.front().key));
+  ctx.record(kConfigPublished, {.config_version = version_, .key = key_id(group_, updates_.front().key)});
   updates_.pop_front();
   if (!updates_.empty()) return read(ctx);
   if (api_ == coordination::Api::zookeeper) client_.close_session(ctx);
@@ -124,7 +124,7 @@ void Publisher::on_session_expired(Context& ctx) {
 void Publisher::record_commit(Context& ctx, const std::string& group, const coordination::Request& request,
                               const decltype(coordination::Response::body)& response) {
   const auto record = [&](const std::string& path, std::int64_t version) {
-    ctx.record(kConfigCommitted, kNoNode, version, key_id(group, path.substr(path.rfind('/') + 1)));
+    ctx.record(kConfigCommitted, {.config_version = version, .key = key_id(group, path.substr(path.rfind('/') + 1))});
   };
   if (const auto* result = std::get_if<etcd::Response>(&response)) {
     const auto* txn = std::get_if<etcd::Txn>(&std::get<etcd::Request>(request.body));

@@ -155,9 +155,11 @@ void Coordinator::flush(Context& ctx) {
     // The publisher's session is part of an admin command.
     if (std::ranges::binary_search(ctx.peers(), change.owner)) continue;
     if (change.kind == Kind::extended)
-      ctx.record(election::kLeaseExtended, change.owner, change.lease, (change.until - ctx.clock()).nanoseconds());
+      ctx.record(election::kLeaseExtended,
+                 {.owner = change.owner, .lease = change.lease, .expires_in = change.until - ctx.clock()});
     else if (is_caught_up_ && (role() == Role::leader || backend_.is_leading()))
-      ctx.record(election::kLeaseEnded, change.owner, change.lease, change.kind == Kind::expired ? 1 : 0);
+      ctx.record(election::kLeaseEnded,
+                 {.owner = change.owner, .lease = change.lease, .has_expired = change.kind == Kind::expired});
   }
   for (Output::Notification& notification : output.notifications) notify(ctx, notification);
   if (const Instant check = backend_.deadlines().next_check(); check < next_check_) {

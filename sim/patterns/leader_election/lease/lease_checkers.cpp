@@ -48,11 +48,13 @@ class TokensIncrease final : public CandidateEventChecker {
 
  private:
   void judge(const Record& event) override {
-    if (event.a > highest_.a || (event.a == highest_.a && event.node == highest_.node))
+    const std::int64_t token = election::kLeadershipAcquired.of(event).token;
+    const std::int64_t highest = election::kLeadershipAcquired.of(highest_).token;
+    if (token > highest || (token == highest && event.node == highest_.node))
       highest_ = event;
     else
-      violate(event, fmt::format("{} leads with token {}, although {} already had token {}", name_of(event.node),
-                                 event.a, name_of(highest_.node), highest_.a));
+      violate(event, fmt::format("{} leads with token {}, although {} already had token {}", name_of(event.node), token,
+                                 name_of(highest_.node), highest));
   }
 
   Record highest_ = {};
@@ -71,9 +73,10 @@ class NoStaleWrites final : public CandidateEventChecker {
 
  private:
   void judge(const Record& event) override {
+    const auto write = election::kLeaderWrote.of(event);
     if (const auto newer = writes_.take(event))
       violate(event, fmt::format("{} overwrote key {} with token {} after the leader with token {} had written it",
-                                 name_of(event.node), event.b, event.a, *newer));
+                                 name_of(event.node), write.key, write.token, *newer));
   }
 
   StaleWrites writes_;
@@ -93,7 +96,7 @@ class LeaseLiveness final : public EventualGoal {
 
  private:
   void on_field(const Record& record, std::size_t node) override {
-    if (record.name == kRoleField.id()) leads_[node] = record.a == election::kLeader.value();
+    if (record.name == kRoleField.id()) leads_[node] = record.as<records::State>().value == election::kLeader.value();
   }
   void on_crash(std::size_t node) override { leads_[node] = false; }
   void add(std::size_t node, NodeId) override {
@@ -107,7 +110,7 @@ class LeaseLiveness final : public EventualGoal {
   // A new leader of the coordinator extends all leases.
   bool is_disturbed_by(const Record& record) override {
     const bool is_fault = record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended;
-    if (is_fault && record.a == static_cast<std::int64_t>(name_id("outage"))) {
+    if (is_fault && record.as<records::Fault>().verb == name_id("outage")) {
       outages_ += record.kind == RecordKind::fault_began ? 1 : -1;
       return true;
     }

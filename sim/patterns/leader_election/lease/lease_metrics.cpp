@@ -55,7 +55,7 @@ class JobMeasure final : public EventMeasure {
     busy_.erase(record.node);
     if (record.name != kJobStarted.id() || system_ == nullptr) return;
     busy_.insert(record.node);
-    const bool is_first = started_[system_->group_of(record.node)->name].insert(record.a).second;
+    const bool is_first = started_[system_->group_of(record.node)->name].insert(kJobStarted.of(record).run).second;
     if (!is_first) duplicates_.add(record.time);
   }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {

@@ -84,7 +84,7 @@ void ScheduledJob::on_leadership_changed(Context& ctx) {
   if (stage_ != Stage::working) return;
   stage_ = Stage::idle;
   ctx.cancel_timer(work_timer_);
-  ctx.record(kJobFailed, kNoNode, run_, 1);
+  ctx.record(kJobFailed, {.run = run_, .has_stepped_down = true});
 }
 
 // After a pause the timer is late, and the run is the latest one that is due.
@@ -96,7 +96,7 @@ void ScheduledJob::on_due(Context& ctx) {
   begin_work();
   stage_ = Stage::working;
   run_ = due;
-  ctx.record(kJobStarted, kNoNode, run_);
+  ctx.record(kJobStarted, {.run = run_});
   const Duration time = service_time_.sample_duration(ctx.random(kJobWork));
   work_timer_ = ctx.set_work_timer(kJobWork, stretched(time, ctx.service_slowness()));
 }
@@ -111,9 +111,9 @@ void ScheduledJob::schedule(Context& ctx) {
 void ScheduledJob::on_calls_end(Context& ctx, std::uint64_t, CallsOutcome outcome) {
   stage_ = Stage::idle;
   if (outcome == CallsOutcome::done)
-    ctx.record(kJobCompleted, kNoNode, run_);
+    ctx.record(kJobCompleted, {.run = run_});
   else
-    ctx.record(kJobFailed, kNoNode, run_, is_work_stale() ? 1 : 0);
+    ctx.record(kJobFailed, {.run = run_, .has_stepped_down = is_work_stale()});
 }
 
 }  // namespace orrery

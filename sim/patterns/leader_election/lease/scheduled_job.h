@@ -12,13 +12,22 @@ namespace orrery {
 
 namespace election {
 
-// In all three, a: the number of the run, which is its scheduled time divided by the interval.
-inline constexpr DomainEvent kJobStarted{"job_started", Tone::plain, Weight::detail, "starts run {a} of the job"};
-inline constexpr DomainEvent kJobCompleted{"job_completed", Tone::plain, Weight::detail,
-                                           "completes run {a} of the job"};
-// b: 0 if a call failed, 1 if the worker stepped down.
-inline constexpr DomainEvent kJobFailed{"job_failed", Tone::failing, Weight::detail,
-                                        "abandons run {a} of the job: {b|a call failed|it is no longer the leader}"};
+struct JobRun {
+  std::int64_t run = 0;  // its scheduled time divided by the interval
+  ORRERY_FIELDS(_, run, _, _);
+};
+inline constexpr EventOf<JobRun> kJobStarted{"job_started", Tone::plain, Weight::detail, "starts run {run} of the job"};
+inline constexpr EventOf<JobRun> kJobCompleted{"job_completed", Tone::plain, Weight::detail,
+                                               "completes run {run} of the job"};
+
+struct JobFailed {
+  std::int64_t run = 0;
+  bool has_stepped_down = false;  // otherwise a call failed
+  ORRERY_FIELDS(_, run, has_stepped_down, _);
+};
+inline constexpr EventOf<JobFailed> kJobFailed{
+    "job_failed", Tone::failing, Weight::detail,
+    "abandons run {run} of the job: {has_stepped_down|a call failed|it is no longer the leader}"};
 
 }  // namespace election
 

@@ -5,16 +5,18 @@
 #include <optional>
 
 #include "base/core/record.h"
+#include "parts/election/fenced_task.h"
 
 namespace orrery {
 
 class StaleWrites {
  public:
   // Takes the `leader_wrote` events of one election in order. For a stale write, returns the token that it overwrote.
-  std::optional<std::int64_t> take(const Record& write) {
-    Newest& newest = newest_[{write.peer, write.b}];
-    if (write.a > newest.token) newest = {write.a, write.c};
-    return write.a < newest.token && write.c > newest.version ? std::optional(newest.token) : std::nullopt;
+  std::optional<std::int64_t> take(const Record& record) {
+    const auto write = election::kLeaderWrote.of(record);
+    Newest& newest = newest_[{write.store, write.key}];
+    if (write.token > newest.token) newest = {write.token, write.version};
+    return write.token < newest.token && write.version > newest.version ? std::optional(newest.token) : std::nullopt;
   }
 
  private:

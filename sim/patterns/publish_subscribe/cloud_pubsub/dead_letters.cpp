@@ -29,7 +29,7 @@ void DeadLetters::on_published(Context& ctx, OperationNumber operation, Outcome 
   if (outcome != Outcome::ok) return;
   const auto sent = std::find_if(unsent_.begin(), unsent_.end(),
                                  [&](const StoredEvent& one) { return one.origin.operation == operation; });
-  ctx.record(kDeadLetterKept, topic_, operation, 0, index(sent->origin.client));
+  ctx.record(kDeadLetterKept, {.topic = topic_, .operation = operation, .client = sent->origin.client});
   unsent_.erase(sent);
 }
 

@@ -171,7 +171,7 @@ void HandoutTopic::read(Context& ctx, bool is_publishers, Reading reading) {
 void HandoutTopic::watch_memory(Context& ctx, std::int64_t backlog) {
   if (memory_ == 0 || has_alarm_ == (backlog > memory_)) return;
   has_alarm_ = !has_alarm_;
-  ctx.record(has_alarm_ ? kAlarmBegan : kAlarmEnded, kNoNode, backlog);
+  ctx.record(has_alarm_ ? kAlarmBegan : kAlarmEnded, {.messages = backlog});
   unread_batches_.clear();
   for (const Reading& reading : has_alarm_ ? std::deque<Reading>() : std::exchange(unread_, {})) reading(ctx);
 }
@@ -254,7 +254,8 @@ void HandoutTopic::on_synced(Context& ctx, SyncId) {
     if (one.to == kNoNode) continue;
     if (one.receipt) {
       const Origin& origin = message_at(one.first).event.origin;
-      if (!one.is_void) ctx.record(kAcknowledgementKept, one.to, origin.operation, 0, one.first);
+      if (!one.is_void)
+        ctx.record(kAcknowledgementKept, {.subscriber = one.to, .operation = origin.operation, .offset = one.first});
       ctx.send(one.to, Confirmed{*one.receipt, true});
       continue;
     }
@@ -309,7 +310,8 @@ void HandoutTopic::offer(Context& ctx, NodeId group, Subscription& subscription,
     if (acknowledged.contains(offset) || passes_by(offset) || filters_out(ctx, group, subscription, offset)) continue;
     const StoredEvent& message = message_at(offset).event;
     if (subscription.settings.rules.keeps_order)
-      ctx.record(kMessageQueued, group, message.origin.operation, message.key, offset);
+      ctx.record(kMessageQueued,
+                 {.subscriber = group, .operation = message.origin.operation, .key = message.key, .offset = offset});
     subscription.delivery.offer(offset, ordering_key(message));
   }
 }
@@ -317,7 +319,7 @@ void HandoutTopic::offer(Context& ctx, NodeId group, Subscription& subscription,
 bool HandoutTopic::filters_out(Context& ctx, NodeId group, Subscription& subscription, Offset offset) const {
   const StoredEvent& message = message_at(offset).event;
   if (!subscription.settings.filter || subscription.settings.filter->matches(message)) return false;
-  ctx.record(kMessageFiltered, group, message.origin.operation, 0, offset);
+  ctx.record(kMessageFiltered, {.subscriber = group, .operation = message.origin.operation, .offset = offset});
   journal(ctx).handled(group, message, Handling::filtered);
   subscription.filtered_to = offset + 1;
   return true;
@@ -330,7 +332,7 @@ HandoutTopic::Subscription& HandoutTopic::find_or_create(Context& ctx, const Sub
   const auto [found, is_first] = subscriptions_.try_emplace(subscribe.group, settings, synced_end(), ctx.clock());
   Subscription& subscription = found->second;
   if (is_first) {
-    ctx.record(kSubscriptionCreated, subscribe.group, subscription.begin);
+    ctx.record(kSubscriptionCreated, {.subscriber = subscribe.group, .offset = subscription.begin});
     journal(ctx).subscribed(subscribe.group, 0);
     journal(ctx).subscription_saved(subscribe.group, false);
     unsaved_.push_back(subscribe.group);
@@ -353,7 +355,7 @@ void HandoutTopic::on_subscribe(Context& ctx, NodeId subscriber, const Subscribe
   }
   if (subscribe.is_new && subscribe.rules.is_exactly_once && !subscribe.is_closed) {
     if (const std::int64_t leased = subscription.delivery.detach(index(subscriber)); leased > 0)
-      ctx.record(kLeasesDetached, subscriber, leased);
+      ctx.record(kLeasesDetached, {.subscriber = subscriber, .messages = leased});
   } else if (subscribe.is_new) {
     take_back(ctx, subscription, subscriber, TakeBack::lease_ended);
   }
@@ -444,7 +446,10 @@ void HandoutTopic::on_seek(Context& ctx, NodeId subscriber, const Seek& seek) {
   subscription.begin = first;
   while (deleted.contains(subscription.begin)) ++subscription.begin;
   for (const auto& [node, capacity] : subscription.capacities) subscription.delivery.join(index(node), capacity);
-  ctx.record(kSought, subscriber, end - first - std::ssize(deleted), seek.back.nanoseconds(), std::ssize(deleted));
+  ctx.record(kSought, {.subscriber = subscriber,
+                       .messages = end - first - std::ssize(deleted),
+                       .period = seek.back,
+                       .deleted = std::ssize(deleted)});
   offer(ctx, seek.group, subscription, subscription.begin, deleted);
   if (subscription.settings.retains_acked) {
     std::erase_if(subscription.first_parked, [&](const auto& parked) { return parked.second >= first; });
@@ -468,7 +473,8 @@ void HandoutTopic::settle(Context& ctx, Subscription& subscription, const Delive
       dead_letters_to(ctx, letters).send(ctx, message);
       journal(ctx).published(subscriber, message, letters, {});
     } else {
-      ctx.record(kMessageDiscarded, subscriber, message.origin.operation, 0, handout.position);
+      ctx.record(kMessageDiscarded,
+                 {.subscriber = subscriber, .operation = message.origin.operation, .offset = handout.position});
     }
     journal(ctx).handled(subscriber, message, letters != kNoNode ? Handling::set_aside : Handling::discarded);
   }
@@ -483,7 +489,8 @@ void HandoutTopic::pace_pushes(Context& ctx, Subscription& subscription, NodeId 
   capacity = subscription.endpoint.capacity(subscriber);
   subscription.delivery.join(index(subscriber), capacity);
   if (const auto pause = subscription.backoff.on_outcome(has_failed, ctx.clock()))
-    ctx.record(kPushPaused, subscriber, pause->nanoseconds() / Duration::milliseconds(1).nanoseconds());
+    ctx.record(kPushPaused,
+               {.subscriber = subscriber, .pause_ms = pause->nanoseconds() / Duration::milliseconds(1).nanoseconds()});
 }
 
 void HandoutTopic::tell_acknowledged(Context& ctx, NodeId subscriber, const Acknowledge& acknowledge) const {
@@ -495,12 +502,21 @@ void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery
   if (fate == Delivery::Fate::late) return;
   const Origin& origin = message_at(handout.position).event.origin;
   const NodeId subscriber{static_cast<std::uint32_t>(handout.consumer)};
-  const auto record = [&](Name event, std::int64_t b) {
-    ctx.record(event, subscriber, origin.operation, b, handout.position);
-  };
-  if (fate == Delivery::Fate::done) return record(kAcknowledged, handout.attempt);
-  if (handout.attempt > 0) record(kMessageRequeued, static_cast<std::int64_t>(reason));
-  if (fate == Delivery::Fate::parked) record(consuming::kDeadLettered, handout.attempt);
+  if (fate == Delivery::Fate::done) {
+    ctx.record(kAcknowledged, {.subscriber = subscriber,
+                               .operation = origin.operation,
+                               .attempt = handout.attempt,
+                               .offset = handout.position});
+    return;
+  }
+  if (handout.attempt > 0)
+    ctx.record(kMessageRequeued,
+               {.subscriber = subscriber, .operation = origin.operation, .reason = reason, .offset = handout.position});
+  if (fate == Delivery::Fate::parked)
+    ctx.record(consuming::kDeadLettered, {.party = subscriber,
+                                          .operation = origin.operation,
+                                          .attempts = handout.attempt,
+                                          .subject = handout.position});
 }
 
 void HandoutTopic::hand_out(Context& ctx, Subscription& subscription) {
@@ -516,7 +532,10 @@ void HandoutTopic::hand_out(Context& ctx, Subscription& subscription) {
       continue;
     }
     const NodeId subscriber{static_cast<std::uint32_t>(handout->consumer)};
-    ctx.record(kMessageDelivered, subscriber, message.origin.operation, handout->attempt, handout->position);
+    ctx.record(kMessageDelivered, {.subscriber = subscriber,
+                                   .operation = message.origin.operation,
+                                   .attempt = handout->attempt,
+                                   .offset = handout->position});
     if (!has_endpoint) {
       const Delivery::Fate fate = subscription.delivery.refuse(handout->receipt, Delivery::Refusal::retry, ctx.clock());
       return settle(ctx, subscription, *handout, fate, TakeBack::no_endpoint);
@@ -536,8 +555,10 @@ void HandoutTopic::drop_old(Context& ctx, NodeId group, Subscription& subscripti
   subscription.expired_to = first_since(ctx.clock() - retention + Duration::nanoseconds(1));
   for (const Offset offset : subscription.delivery.drop(subscription.expired_to)) {
     const Message& message = message_at(offset);
-    ctx.record(kExpired, group, message.event.origin.operation, (ctx.clock() - message.published).nanoseconds(),
-               offset);
+    ctx.record(kExpired, {.subscriber = group,
+                          .operation = message.event.origin.operation,
+                          .age = ctx.clock() - message.published,
+                          .offset = offset});
   }
 }
 

@@ -77,7 +77,7 @@ SubscriptionClient::Settings LeaseInbox::settings(Context& ctx) const {
 
 void LeaseInbox::start(Context& ctx, const Positions&) {
   const SubscriptionClient::Settings subscription = settings(ctx);
-  ctx.record(consuming::kSubscribed, subscription.topic);
+  ctx.record(consuming::kSubscribed, {.source = subscription.topic});
   client_.start(ctx, subscription);
 }
 
@@ -131,7 +131,7 @@ std::optional<Inbox::Taken> LeaseInbox::take(Context& ctx) {
   const Slot slot = *next;
   waiting_.erase(next);
   ++taken_;
-  return Taken{.receipt = slot, .event = client_[slot].event, .number = place_of(0, client_[slot].offset)};
+  return Taken{.receipt = slot, .event = client_[slot].event, .number = LogPlace{0, client_[slot].offset}.number()};
 }
 
 std::optional<std::int64_t> LeaseInbox::deliveries(Receipt receipt, bool is_poison) const {
@@ -157,8 +157,11 @@ void LeaseInbox::finish(Context& ctx, Receipt receipt, const StoredEvent& event,
   }
   journal(ctx).handled(ctx.self(), event, Handling::processed);
   if (verdict == Verdict::applied)
-    consuming::record(ctx, service::kEffectApplied, event, idempotency_key(event.effect, index(client_.subscription())),
-                      index(event.origin.client));
+    ctx.record(service::kEffectApplied,
+               {.caller = event.origin.client,
+                .operation = event.origin.operation,
+                .idempotency_key = idempotency_key(event.effect, index(client_.subscription())),
+                .client = event.origin.client});
   respond(ctx, acknowledges_after_, slot, Response::ack);
 }
 

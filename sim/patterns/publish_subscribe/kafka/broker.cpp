@@ -25,7 +25,7 @@ namespace {
 
 constexpr Name kPartitionCount{"partition-count"};
 constexpr Name kCleanShutdown{"clean-shutdown"};  // the start time of the process that wrote it
-constexpr std::int64_t kTotalPartitionsMax = kPartitionsMax - 1;
+constexpr std::int64_t kTotalPartitionsMax = LogPlace::kPartitionsMax - 1;
 constexpr Duration kReconnectBackoff = Duration::milliseconds(100);
 
 std::vector<std::string> topic_names(const ParameterValues& values) { return topics_of({"", nullptr, values}); }
@@ -445,7 +445,7 @@ void Broker::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end)
     return describe(question.partition);
   }
   if (question.what == ClusterMachine::kElectLeaders && (end.is_ok || end.is_conflict()))
-    if (std::exchange(wants_election_, false) && !end.is_ok) ctx.record(kLeadersUnchanged, kNoNode);
+    if (std::exchange(wants_election_, false) && !end.is_ok) ctx.record(kLeadersUnchanged);
   // A conflict: the controller does not know the cluster yet.
   if (question.what == ClusterMachine::kShutDown) is_fenced_ = is_fenced_ || end.is_ok || end.is_conflict();
   if (!end.is_ok) return;
@@ -487,13 +487,13 @@ void Broker::adopt(Context& ctx, std::int32_t n, const Leadership& leadership) {
   if (has_led && is_new) end_leadership(ctx, n);
   if (!replica.leads()) return is_new ? copy(ctx, n) : void();
   if (is_new && n == kCoordination) {
-    ctx.record(kCoordinates, kNoNode, leadership.epoch);
+    ctx.record(kCoordinates, {.epoch = leadership.epoch});
     recall_coordination(ctx);
   } else if (is_new) {
-    ctx.record(kPartitionLed, kNoNode, n, leadership.epoch, replica.log().end());
+    ctx.record(kPartitionLed, {.partition = n, .epoch = leadership.epoch, .log_end = replica.log().end()});
   }
   if (leadership.in_sync != before.in_sync && n != kCoordination)
-    ctx.record(kInSyncChanged, kNoNode, n, leadership.in_sync.size());
+    ctx.record(kInSyncChanged, {.partition = n, .replicas = leadership.in_sync.size()});
   on_committed(ctx, n);
   answer_copiers(ctx, n);
 }

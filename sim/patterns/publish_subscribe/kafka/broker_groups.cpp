@@ -133,7 +133,7 @@ void Broker::on_join(Context& ctx, NodeId node, const JoinGroup& join) {
 void Broker::note_gathering(Context& ctx, NodeId id, Group& group, bool was_gathering) {
   if (was_gathering || !group.coordinator.is_gathering()) return;
   group.gathering_since = ctx.clock();
-  ctx.record(kRebalanceBegan, id, group.coordinator.generation());
+  ctx.record(kRebalanceBegan, {.group = id, .generation = group.coordinator.generation()});
 }
 
 void Broker::on_leave(Context& ctx, const LeaveGroup& leave) {
@@ -160,13 +160,17 @@ GroupCoordinator::Answer Broker::judge(Context& ctx, NodeId node, const CommitOf
   const auto answer = group == groups_.end() ? GroupCoordinator::Answer::unknown_member
                                              : group->second.coordinator.may_commit(commit.member, commit.generation);
   if (!may_commit(answer)) {
-    ctx.record(kCommitRefused, node, commit.generation,
-               group == groups_.end() ? 0 : group->second.coordinator.generation());
+    ctx.record(kCommitRefused,
+               {.member = node,
+                .generation = commit.generation,
+                .current_generation = group == groups_.end() ? 0 : group->second.coordinator.generation()});
     return answer;
   }
   for (const CommitOffsets::Position& position : commit.positions)
-    ctx.record(kOffsetCommitted, node, commit.generation, place_of(position.partition, position.next),
-               index(commit.group));
+    ctx.record(kOffsetCommitted, {.member = node,
+                                  .generation = commit.generation,
+                                  .place = {position.partition, position.next},
+                                  .group = commit.group});
   return GroupCoordinator::Answer::ok;
 }
 
@@ -200,7 +204,7 @@ void Broker::settle_groups(Context& ctx) {
         group.coordinator.settle(ctx.clock(), {{kTopic, std::max(group.partitions, partitions()) / cluster_.topics}});
     for (const MemberId member : group.coordinator.take_evicted()) {
       const auto node = group.nodes.extract(member);
-      ctx.record(kMemberEvicted, node.empty() ? kNoNode : node.mapped(), before);
+      ctx.record(kMemberEvicted, {.member = node.empty() ? kNoNode : node.mapped(), .generation = before});
     }
     note_gathering(ctx, id, group, was_gathering);
     if (generation) begin_generation(ctx, id, group, *generation);
@@ -216,8 +220,10 @@ void Broker::begin_generation(Context& ctx, NodeId id, Group& group, const Group
     await_expiry(ctx);
   }
   log_generation(ctx, id, group);
-  ctx.record(kRebalanceEnded, id, generation.number, static_cast<std::int64_t>(generation.assignment.size()),
-             (ctx.clock() - group.gathering_since).nanoseconds());
+  ctx.record(kRebalanceEnded, {.group = id,
+                               .generation = generation.number,
+                               .members = std::ssize(generation.assignment),
+                               .duration = ctx.clock() - group.gathering_since});
   tell(ctx, id, generation, std::nullopt);
 }
 
@@ -237,7 +243,7 @@ void Broker::await_expiry(Context& ctx) {
 void Broker::expire_offsets(Context& ctx) {
   for (const NodeId id : offset_retention_.take_expired(clocks_of(ctx))) {
     if (positions_[id].empty()) continue;
-    ctx.record(kOffsetsExpired, id, std::ssize(positions_[id]));
+    ctx.record(kOffsetsExpired, {.group = id, .offsets = std::ssize(positions_[id])});
     const auto appended = append(ctx, kCoordination, about_group(id, {{kExpiryEntry, 0}}));
     await(ctx, kCoordination, appended.last + 1, [this, id](Context&, bool is_committed) {
       if (is_committed) move_offsets(positions_[id], expired_positions_[id]);

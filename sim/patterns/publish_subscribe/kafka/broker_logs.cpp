@@ -29,7 +29,8 @@ BrokerStatus status_of(AppendStatus status) {
 // One name for each partition, from kCoordination on.
 std::vector<std::string> partition_names(const std::string& suffix) {
   std::vector<std::string> names{"coordination" + suffix};
-  for (std::int32_t n = 0; n <= kPartitionsMax; ++n) names.push_back("partition-" + std::to_string(n) + suffix);
+  for (std::int32_t n = 0; n <= LogPlace::kPartitionsMax; ++n)
+    names.push_back("partition-" + std::to_string(n) + suffix);
   return names;
 }
 
@@ -83,10 +84,12 @@ PartitionLog::Appended Broker::append(Context& ctx, std::int32_t n, const Messag
   if (appended.status != AppendStatus::ok) return appended;
   write(ctx, n, batches);
   if (batch.kind == MessageBatch::Kind::transactional && begins_transaction)
-    ctx.record(kTransactionReached, publisher, n, place_of(n, appended.first));
+    ctx.record(kTransactionReached, {.producer = publisher, .partition = n, .place = {n, appended.first}});
   if (batch.is_marker())
-    ctx.record(kTransactionMarked, node_of(batch.producer), n, place_of(n, appended.first),
-               batch.kind == MessageBatch::Kind::commit ? 1 : 0);
+    ctx.record(kTransactionMarked, {.producer = node_of(batch.producer),
+                                    .partition = n,
+                                    .place = {n, appended.first},
+                                    .is_committed = batch.kind == MessageBatch::Kind::commit});
   if (n != kCoordination && batch.messages != nullptr) {
     Offset offset = appended.first;
     for (const StoredEvent& message : *batch.messages) record_stored(ctx, publisher, message, n, offset++);
@@ -111,7 +114,8 @@ void Broker::delete_old(Context& ctx) {
     const Offset begin = log.begin();
     log.delete_before(ctx.clock() - retention_, segment_);
     save_log_start(ctx, n);
-    if (leads(n) && log.begin() > begin) ctx.record(kMessagesDeleted, kNoNode, n, log.begin() - begin, log.begin());
+    if (leads(n) && log.begin() > begin)
+      ctx.record(kMessagesDeleted, {.partition = n, .messages = log.begin() - begin, .log_start = log.begin()});
   }
 }
 
@@ -152,7 +156,7 @@ void Broker::on_committed(Context& ctx, std::int32_t n) {
   Partition& here = partition(n);
   const Offset committed = here.replica.log().high_watermark();
   if (n != kCoordination && std::exchange(here.told_committed, committed) != committed)
-    ctx.record(kCommittedTo, kNoNode, n, committed);
+    ctx.record(kCommittedTo, {.partition = n, .high_watermark = committed});
   while (!here.awaited.empty() && here.awaited.front().end <= here.replica.log().high_watermark()) {
     const Awaited done = std::move(here.awaited.front());
     here.awaited.pop_front();
@@ -296,7 +300,7 @@ void Broker::on_copied(Context& ctx, const CopiedLog& copied) {
     ctx.storage().truncate(log_name(copied.partition), log.batches());
     if (LogHolds* holds = log_holds(ctx)) holds->hold({brokers_.front(), copied.partition}, ctx.self(), {}, 0);
     if (log.end() < end && copied.partition != kCoordination)
-      ctx.record(kLogCut, kNoNode, copied.partition, end - log.end(), log.end());
+      ctx.record(kLogCut, {.partition = copied.partition, .records = end - log.end(), .log_end = log.end()});
   } else {
     const std::size_t batches = log.batches();
     for (const BatchPtr& batch : copied.batches) log.copy(batch);

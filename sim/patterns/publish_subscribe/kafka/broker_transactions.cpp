@@ -26,7 +26,7 @@ void Broker::on_transaction_request(Context& ctx, NodeId node, const Transaction
   if (request.what == What::begin_producer) {
     verdict = transactions_.begin(request.producer.id, request.number, request.timeout);
     if (verdict.status == TransactionStatus::ok && verdict.changed != nullptr)
-      ctx.record(kProducerBegan, node, verdict.changed->producer.epoch);
+      ctx.record(kProducerBegan, {.producer = node, .epoch = verdict.changed->producer.epoch});
   } else if (request.what == What::add_partition) {
     verdict = transactions_.add(request.producer, {request.topic, request.partition}, ctx.clock());
   } else {
@@ -66,9 +66,11 @@ void Broker::end_transaction(Context& ctx, std::int64_t producer) {
   const Transaction* transaction = transactions_.find(producer);
   if (transaction == nullptr || !transaction->is_ending()) return;
   const bool is_committed = transaction->state == Transaction::State::committing;
-  ctx.record(is_committed ? kTransactionCommitted : kTransactionAborted, node_of(transaction->producer),
-             static_cast<std::int64_t>(transaction->parts.size()), (ctx.clock() - transaction->began).nanoseconds(),
-             transaction->answered);
+  ctx.record(is_committed ? kTransactionCommitted : kTransactionAborted,
+             {.producer = node_of(transaction->producer),
+              .partitions = std::ssize(transaction->parts),
+              .duration = ctx.clock() - transaction->began,
+              .number = transaction->answered});
   decided_.insert(producer);
   if (is_committed) take_positions(*transaction, positions_);
   if (transaction->parts.empty())

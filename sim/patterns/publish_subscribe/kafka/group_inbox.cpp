@@ -118,7 +118,9 @@ void GroupInbox::on_fetched(Context& ctx, const FetchedMessages& fetched) {
   if (fetched.status == BrokerStatus::offset_out_of_range && owned.fetched < fetched.begin) {
     if (values_.word("start_from") == "latest") next = fetched.end;
     if (owned.expired == 0 || next > owned.expired)
-      ctx.record(kOffsetOutOfRange, kNoNode, fetched.partition, next - std::max(owned.fetched, owned.expired), next);
+      ctx.record(
+          kOffsetOutOfRange,
+          {.partition = fetched.partition, .skipped = next - std::max(owned.fetched, owned.expired), .offset = next});
   }
   // A partition that was added later has no messages from before the group subscribed.
   if (owned.position == FetchMessages::kLatest && is_initial(fetched.partition))
@@ -176,7 +178,7 @@ std::optional<Inbox::Taken> GroupInbox::take(Context&) {
   Work& work = batch_.front();
   work.receipt = ++last_receipt_;
   return Taken{work.receipt, work.message.event, parked_keys_.contains(work.message.event.key),
-               place_of(work.partition, work.message.offset)};
+               LogPlace{work.partition, work.message.offset}.number()};
 }
 
 void GroupInbox::on_pending(Context& ctx, Receipt) {
@@ -210,7 +212,10 @@ void GroupInbox::finish(Context& ctx, Receipt receipt, const StoredEvent& event,
     journal(ctx).forwarded(ctx.self(), event, effect_of(event));
     journal(ctx).handled(ctx.self(), event, Handling::processed);
     if (verdict == Verdict::applied)
-      consuming::record(ctx, service::kEffectApplied, event, effect_of(event), index(event.origin.client));
+      ctx.record(service::kEffectApplied, {.caller = event.origin.client,
+                                           .operation = event.origin.operation,
+                                           .idempotency_key = effect_of(event),
+                                           .client = event.origin.client});
   }
   begin_next(ctx);
 }
@@ -227,9 +232,11 @@ IdempotencyKey GroupInbox::effect_of(const StoredEvent& event) const {
   return idempotency_key(event.effect, index(group_));
 }
 
-void GroupInbox::note(Context& ctx, Name event, const Work& work) {
-  consuming::record(ctx, event, work.message.event, place_of(work.partition, work.message.offset),
-                    work.message.event.key);
+void GroupInbox::note(Context& ctx, const EventOf<consuming::MessageDone>& event, const Work& work) {
+  ctx.record(event, {.client = work.message.event.origin.client,
+                     .operation = work.message.event.origin.operation,
+                     .number = LogPlace{work.partition, work.message.offset}.number(),
+                     .key = work.message.event.key});
 }
 
 void GroupInbox::settle(Context& ctx) {

@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "parts/consumer/inbox.h"
+#include "parts/events/consumer_events.h"
 #include "parts/pubsub/kafka/broker_messages.h"
 #include "parts/pubsub/kafka/producer.h"
 #include "parts/pubsub/kafka/topic_view.h"
@@ -103,7 +104,7 @@ class GroupInbox : public Inbox, private pubsub::ProducerOwner {
   Work pop_batch();
   void on_result(Context& ctx, Receipt receipt);
   IdempotencyKey effect_of(const StoredEvent& event) const;
-  void note(Context& ctx, Name event, const Work& work);
+  void note(Context& ctx, const EventOf<consuming::MessageDone>& event, const Work& work);
 
   // Transactions: group_transactions.cpp.
   void start_transactions(Context& ctx);

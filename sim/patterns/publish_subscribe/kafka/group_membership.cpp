@@ -26,7 +26,7 @@ void GroupInbox::join(Context& ctx) {
 
 void GroupInbox::give_up_partitions(Context& ctx) {
   for (const auto& [partition, owned] : std::exchange(owned_, {}))
-    ctx.record(kPartitionGivenUp, kNoNode, partition, generation_);
+    ctx.record(kPartitionGivenUp, {.partition = partition, .generation = generation_});
 }
 
 // The coordinator goes on without this member: its partitions have other owners, or will have.
@@ -51,7 +51,7 @@ void GroupInbox::on_group_timer(Context& ctx) {
   if (membership_ == Membership::outside) return poll(ctx);
   if (commit_every_ > Duration()) poll(ctx);
   if (membership_ == Membership::member && is_busy() && polled_ + poll_interval_max_ <= now) {
-    ctx.record(kPollIntervalExceeded, kNoNode, static_cast<std::int64_t>(batch_.size()));
+    ctx.record(kPollIntervalExceeded, {.messages = std::ssize(batch_)});
     // A static member only falls silent. If it returns within its session, it gets its partitions back (KIP-345).
     if (values_.boolean("static_members"))
       generation_ = 0;
@@ -108,17 +108,23 @@ void GroupInbox::on_joined(Context& ctx, NodeId coordinator, const JoinedGroup& 
       const bool begins_at_start = one.committed == FetchMessages::kLatest && values_.word("start_from") == "earliest";
       owned.position = owned.fetched = begins_at_start ? 0 : one.committed;
       owned.expired = one.expired.value_or(0);
-      if (one.expired) ctx.record(kOffsetReset, coordinator, one.partition, begins_at_start ? 0 : 1, *one.expired);
+      if (one.expired)
+        ctx.record(kOffsetReset, {.coordinator = coordinator,
+                                  .partition = one.partition,
+                                  .is_latest = !begins_at_start,
+                                  .offset = *one.expired});
     }
     // What it keeps it may be working on: it goes on from the first message that is not done.
     Offset from = owned.position;
     for (const std::deque<Work>* undone : {&published_, &batch_})
       for (const Work& work : *undone)
         if (work.partition == one.partition) from = std::min(from, work.message.offset);
-    ctx.record(kPartitionTaken, coordinator, one.partition, generation_, from);
+    ctx.record(kPartitionTaken,
+               {.coordinator = coordinator, .partition = one.partition, .generation = generation_, .offset = from});
   }
   // What it has given up is handed out in a further rebalance (KIP-429).
-  for (const auto& [partition, owned] : before) ctx.record(kPartitionGivenUp, kNoNode, partition, generation_);
+  for (const auto& [partition, owned] : before)
+    ctx.record(kPartitionGivenUp, {.partition = partition, .generation = generation_});
   if (!before.empty()) must_join_ = true;
   fetch_all(ctx);
   poll(ctx);
@@ -190,7 +196,7 @@ void GroupInbox::leave_group(Context& ctx, bool tells_coordinator) {
 
 // What is not committed is left to the next leader.
 void GroupInbox::leave(Context& ctx) {
-  if (transactional_ && !published_.empty()) ctx.record(kTransactionAbandoned, kNoNode, std::ssize(published_));
+  if (transactional_ && !published_.empty()) ctx.record(kTransactionAbandoned, {.results = std::ssize(published_)});
   leave_group(ctx, true);
   batch_.clear();
   settle(ctx);

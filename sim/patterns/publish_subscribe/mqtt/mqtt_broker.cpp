@@ -103,7 +103,7 @@ void MqttBroker::on_restart(Context& ctx) {
     sessions_.end_connections(ctx.clock());
     MqttPackets none;
     sessions_.pass_time(ctx.clock(), none);
-    ctx.record(kSessionsRestored, kNoNode, static_cast<std::int64_t>(sessions_.sessions()));
+    ctx.record(kSessionsRestored, {.sessions = static_cast<std::int64_t>(sessions_.sessions())});
     await(ctx);
   }
   on_start(ctx);
@@ -175,9 +175,14 @@ void MqttBroker::on_disconnect(Context& ctx, ClientId client) {
 void MqttBroker::note_stored(Context& ctx, NodeId producer, const StoredEvent& message) {
   const Origin& origin = message.origin;
   if (origin.operation != 0 && !is_from_publisher(message))
-    ctx.record(kMessageReceived, producer, origin.operation, -origin.operation, message.key);
-  ctx.record(kMessageStored, origin.operation != 0 ? producer : origin.client, origin.operation,
-             place_of(0, published_++), index(origin.client));
+    ctx.record(kMessageReceived, {.producer = producer,
+                                  .operation = origin.operation,
+                                  .message_id = -origin.operation,
+                                  .key = message.key});
+  ctx.record(kMessageStored, {.producer = origin.operation != 0 ? producer : origin.client,
+                              .operation = origin.operation,
+                              .place = {0, published_++},
+                              .client = origin.client});
 }
 
 std::optional<ClientId> MqttBroker::client_of(Context& ctx, NodeId node, ConnectionId connection) {
@@ -195,7 +200,7 @@ void MqttBroker::on_connect(Context& ctx, NodeId node, const MqttConnect& connec
     const Connection ended = former->second;
     connections_.erase(former);
     if (ended.node != node) {
-      ctx.record(kTakenOver, ended.node, 0, connect.client);
+      ctx.record(kTakenOver, {.client = ended.node, .client_id = connect.client});
       ctx.send(ended.node, MqttDisconnect{ended.id, true});
     }
   }
@@ -205,7 +210,7 @@ void MqttBroker::on_connect(Context& ctx, NodeId node, const MqttConnect& connec
   watch(ctx, silent_until(ctx.clock(), connect.keep_alive));
   clients_[{node, connect.connection.port}] = connect.client;
   nodes_[connect.client] = node;
-  ctx.record(kClientConnected, node, connected.session_present ? 1 : 0, connect.client);
+  ctx.record(kClientConnected, {.client = node, .has_session = connected.session_present, .client_id = connect.client});
   ctx.send(node, MqttConnack{connect.connection, connected.session_present});
   send(ctx, packets);
 }
@@ -214,7 +219,8 @@ void MqttBroker::on_publish(Context& ctx, ClientId client, const MqttPublish& pu
   const Origin& origin = publish.publication->message.origin;
   if (const double outage = ctx.outage(); outage > 0 && ctx.random(service::kOutageDraws).chance(outage)) {
     const NodeId node = connections_.at(client).node;
-    ctx.record(service::kErrorAnswered, node, origin.operation, 1, index(origin.client));
+    ctx.record(service::kErrorAnswered,
+               {.caller = node, .operation = origin.operation, .is_outage = true, .client = origin.client});
     ctx.send(node, MqttDisconnect{publish.connection});
     connections_.erase(client);
     return end_connection(ctx, client);
@@ -249,7 +255,8 @@ void MqttBroker::on_ack(Context& ctx, ClientId client, const MqttAck& ack) {
 void MqttBroker::note_queued(Context& ctx) {
   for (const auto& [client, qos, publication, is_dropped] : sessions_.take_given())
     if (const Origin& origin = publication->message.origin; origin.operation != 0)
-      ctx.record(is_dropped ? kNotQueued : kQueued, nodes_.at(client), origin.operation, qos, client);
+      ctx.record(is_dropped ? kNotQueued : kQueued,
+                 {.subscriber = nodes_.at(client), .operation = origin.operation, .qos = qos, .client_id = client});
 }
 
 void MqttBroker::send(Context& ctx, const MqttPackets& packets) {
@@ -263,7 +270,8 @@ void MqttBroker::send(Context& ctx, const MqttPackets& packets) {
       continue;
     }
     if (const OperationNumber operation = packet.publication->message.origin.operation; operation != 0)
-      ctx.record(kMessageForwarded, node, operation, packet.qos, packet.is_duplicate ? 1 : 0);
+      ctx.record(kMessageForwarded,
+                 {.subscriber = node, .operation = operation, .qos = packet.qos, .is_duplicate = packet.is_duplicate});
     ctx.send(node,
              MqttPublish{number, packet.id, packet.qos, packet.is_duplicate, packet.is_retained, packet.publication});
   }
@@ -271,7 +279,7 @@ void MqttBroker::send(Context& ctx, const MqttPackets& packets) {
 
 void MqttBroker::lose(Context& ctx, ClientId client) {
   const auto connection = connections_.extract(client);
-  ctx.record(kConnectionLost, connection.mapped().node);
+  ctx.record(kConnectionLost, {.client = connection.mapped().node});
   end_connection(ctx, client);
 }
 

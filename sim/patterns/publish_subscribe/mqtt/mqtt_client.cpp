@@ -185,10 +185,13 @@ void MqttClient::on_delivery(Context& ctx, const MqttPublish& publish) {
     journal(ctx).handled(ctx.self(), message, Handling::processed);
     StoredEvent processed = message;
     spans::end_processing(ctx, processed, Span::End::ok);
-    consuming::record(ctx, consuming::kMessageBegun, message, 0, 0);
-    consuming::record(ctx, service::kEffectApplied, message, idempotency_key(message.effect, client_),
-                      index(message.origin.client));
-    consuming::record(ctx, consuming::kMessageDone, message, 0, message.key);
+    ctx.record(consuming::kMessageBegun, {.client = message.origin.client, .operation = message.origin.operation});
+    ctx.record(service::kEffectApplied, {.caller = message.origin.client,
+                                         .operation = message.origin.operation,
+                                         .idempotency_key = idempotency_key(message.effect, client_),
+                                         .client = message.origin.client});
+    ctx.record(consuming::kMessageDone,
+               {.client = message.origin.client, .operation = message.origin.operation, .key = message.key});
   }
   connection_.acknowledge(ctx, publish.qos, publish.id);
 }

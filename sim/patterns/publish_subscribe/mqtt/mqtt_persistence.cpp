@@ -52,7 +52,7 @@ void MqttPersistence::sync(Context& ctx) {
 
 void MqttPersistence::on_synced(Context& ctx) {
   is_syncing_ = false;
-  ctx.record(kSessionsSaved, kNoNode, syncing_sessions_, ctx.is_stopping() && !has_newer_save_ ? 1 : 0);
+  ctx.record(kSessionsSaved, {.sessions = syncing_sessions_, .is_final = ctx.is_stopping() && !has_newer_save_});
   if (std::exchange(has_newer_save_, false)) sync(ctx);
 }
 

@@ -85,7 +85,7 @@ std::vector<ClusterBeat::Pong> RedisShard::gossip(Context& ctx) const {
 
 void RedisShard::fail_if_agreed(Context& ctx, std::int32_t node, std::span<const std::int32_t> owners) {
   if (!health_.agree(node, owners, last_tick_) || !health_.fail(node, ctx.clock())) return;
-  ctx.record(kFailureAgreed, node_of(node));
+  ctx.record(kFailureAgreed, {.failed_node = node_of(node)});
   for (const NodeId peer : peers_)
     if (peer != self_) ctx.send(peer, ClusterFail{node});
   on_failed(ctx, node);
@@ -103,7 +103,7 @@ void RedisShard::update_state(Context& ctx, std::span<const std::int32_t> owners
     writable_from_ = std::max(writable_from_, now + std::clamp(node_timeout_, kRejoinDelayMin, kRejoinDelayMax));
   const bool is_covered = std::ranges::none_of(owners, [&](std::int32_t owner) { return health_.has_failed(owner); });
   const bool was_down = std::exchange(is_down_, !is_covered || now < writable_from_);
-  if (was_down != is_down_ && is_master()) ctx.record(is_down_ ? kClusterDown : kClusterUp, kNoNode);
+  if (was_down != is_down_ && is_master()) ctx.record(is_down_ ? kClusterDown : kClusterUp);
 }
 
 }  // namespace orrery

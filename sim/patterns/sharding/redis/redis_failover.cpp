@@ -121,7 +121,7 @@ bool RedisShard::is_data_recent(Context& ctx) {
       validity_factor_ == 0 || (in_sync_at_ && ctx.clock() - *in_sync_at_ - node_timeout_ <=
                                                    kReplicaPingPeriod + node_timeout_ * validity_factor_);
   if (!std::exchange(is_barred_, !is_recent) && !is_recent)
-    ctx.record(kPromotionBarred, node_of(master_), in_sync_at_ ? 1 : 0);
+    ctx.record(kPromotionBarred, {.master = node_of(master_), .has_synchronised = in_sync_at_.has_value()});
   return is_recent;
 }
 
@@ -138,7 +138,7 @@ void RedisShard::campaign(Context& ctx) {
 void RedisShard::ask_for_votes(Context& ctx, bool is_manual) {
   campaign_ = slots_->begin_epoch();
   votes_.clear();
-  ctx.record(kPromotionAsked, node_of(master_), campaign_);
+  ctx.record(kPromotionAsked, {.master = node_of(master_), .epoch = campaign_});
   const auto claim = std::make_shared<const RedisSlots::Claim>(slots_->claim_of(master_));
   for (const NodeId peer : peers_)
     if (peer != self_) ctx.send(peer, AskPromotion{master_, campaign_, claim, is_manual});
@@ -175,7 +175,7 @@ void RedisShard::become_master(Context& ctx) {
   unsynced_replicas_.clear();
   syncing_since_.reset();
   end_manual(ctx);
-  ctx.record(kPromoted, node_of(before), slots_->epoch(), promoted_at_);
+  ctx.record(kPromoted, {.former_master = node_of(before), .epoch = slots_->epoch(), .offset = promoted_at_});
   keep_slots(ctx);
   weigh_anew();
   tell_claim(ctx);
@@ -187,7 +187,7 @@ void RedisShard::become_master(Context& ctx) {
 void RedisShard::become_replica(Context& ctx, std::int32_t master, std::int64_t its_offset) {
   if (is_master()) {
     const std::int64_t lost = writes_among_last(ctx, offset(ctx) - its_offset);
-    ctx.record(manual_ && lost == 0 ? kDemoted : kWritesLost, node_of(master), lost);
+    ctx.record(manual_ && lost == 0 ? kDemoted : kWritesLost, {.master = node_of(master), .writes_lost = lost});
     in_sync_at_.reset();
   }
   campaign_ = 0;
@@ -210,7 +210,7 @@ void RedisShard::on_kept(Context& ctx, const Written& written, Bytes size) {
   // Redis takes its last snapshot after its last write.
   if (ctx.is_stopping() && !save_points_.empty()) save(ctx, size);
   if (keyspace_.replicas == 1 || !slots_ || !is_master()) return;
-  if (!written.events.empty()) ctx.record(kWriteStreamed, kNoNode, offset(ctx));
+  if (!written.events.empty()) ctx.record(kWriteStreamed, {.offset = offset(ctx)});
   ReplicaStream stream{offset(ctx), StoredValue::of(written)};
   stream.size += size;
   for (const auto& [slot, progress] : gone_) stream.gone[slot] = {progress.batches, progress.moved};

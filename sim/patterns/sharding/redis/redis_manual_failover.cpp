@@ -43,7 +43,7 @@ void RedisShard::begin_manual(Context& ctx, NodeId peer) {
 void RedisShard::pause_writes(Context& ctx, NodeId replica, const ManualFailoverStart&) {
   if (!slots_ || !is_master()) return;
   begin_manual(ctx, replica);
-  ctx.record(kWritesPaused, replica);
+  ctx.record(kWritesPaused, {.partner = replica});
   ctx.send(replica, MasterPaused{offset(ctx)});
 }
 

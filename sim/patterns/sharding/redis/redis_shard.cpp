@@ -66,7 +66,7 @@ void RedisShard::on_restart(Context& ctx) {
   }
   ShardServer::on_restart(ctx);
   if (!has_append_only_file_) load_snapshot(ctx);
-  ctx.record(kCameBack, kNoNode);
+  ctx.record(kCameBack);
   if (slots_ && !is_master()) ask_for_sync(ctx);
   const auto replicas = static_cast<std::int32_t>(data_settings_.integer("replication_factor"));
   for (std::int32_t node = number_ / replicas * replicas; node / replicas == number_ / replicas; ++node)
@@ -132,7 +132,7 @@ void RedisShard::on_timer(Context& ctx, TimerId timer) {
   } else if (timer == campaign_timer_) {
     campaign(ctx);
   } else if (manual_ && timer == manual_->timeout) {
-    ctx.record(kFailoverTimedOut, manual_->peer);
+    ctx.record(kFailoverTimedOut, {.partner = manual_->peer});
     campaign_ = 0;
     end_manual(ctx);
   } else if (timer == step_timer_) {
@@ -271,7 +271,8 @@ void RedisShard::take_slot(Context& ctx, NodeId from, const Entry& entry) {
   slots_->import_from(slot, number_of(from));
   slots_->assign(slot, number_, 0);
   close_slot(slot);
-  ctx.record(kTookOver, from, entry.range.from, entry.range.to, slots_->epoch());
+  ctx.record(kTookOver,
+             {.former_owner = from, .start = entry.range.from, .end = entry.range.to, .epoch = slots_->epoch()});
   weigh_anew();
 }
 
@@ -298,7 +299,7 @@ void RedisShard::claim_orphans(Context& ctx, NodeId, const OrphanedRanges& confi
     ++claimed;
   }
   if (claimed == 0) return;
-  ctx.record(kSlotsClaimed, kNoNode, claimed);
+  ctx.record(kSlotsClaimed, {.claimed = claimed});
   keep_slots(ctx);
   tell_claim(ctx);
 }
@@ -340,7 +341,7 @@ void RedisShard::on_slot_set(Context& ctx, const SlotWasSet& set) {
     moving_->is_given = true;
     slots_->assign(slot, moving_->to, 0);
     gone_.erase(slot);
-    ctx.record(kHandedOver, node_of(moving_->to), set.entry.range.from, set.entry.range.to);
+    ctx.record(kHandedOver, {.target = node_of(moving_->to), .start = set.entry.range.from, .end = set.entry.range.to});
     weigh_anew();
   } else {
     return;  // the answer to a repetition
@@ -359,12 +360,13 @@ void RedisShard::migrate_next(Context& ctx) {
   const Bytes size = keyspace_.size_of_batch(entry.range, progress.batches, progress.moved);
   migrating_since_ = ctx.clock();
   if (constexpr Bytes kMegabyte = 1'000'000; keyspace_.large_key > 0 && size >= keyspace_.large_size)
-    ctx.record(kLargeKeyMoves, node_of(moving_->to), keyspace_.large_size / kMegabyte);
+    ctx.record(kLargeKeyMoves, {.target = node_of(moving_->to), .megabytes = keyspace_.large_size / kMegabyte});
   work_on(ctx, size, [=, this](Context& now) {
     if (!moving_ || moving_->entry != entry) return;
     const StateMachine::Part part = data_.part(is_next);
     const MigrateKeys keys{entry, progress.moved, progress.batches, part.state, kDefaultWireSize + size + part.size};
-    now.record(kBatchSent, node_of(moving_->to), keys.size, entry.epoch, progress.moved);
+    now.record(kBatchSent,
+               {.shard = node_of(moving_->to), .bytes = keys.size, .copy = entry.epoch, .batch = progress.moved});
     now.send(node_of(moving_->to), keys);
     hold_worker();
     is_migrating_ = true;
@@ -386,7 +388,7 @@ void RedisShard::on_migrated(Context& ctx, const KeysMigrated& migrated) {
   data_.take_in(written);
   keep(ctx, written, kDefaultWireSize);
   keep_slots(ctx);
-  ctx.record(kStalled, node_of(moving_->to), (ctx.clock() - migrating_since_).nanoseconds());
+  ctx.record(kStalled, {.target = node_of(moving_->to), .duration = ctx.clock() - migrating_since_});
   free_worker(ctx);
   if (pause_ == Duration() || progress.moved + 1 == progress.batches) return next_step(ctx);
   ctx.reset_timer(step_timer_, kStep, pause_);
@@ -400,7 +402,7 @@ void RedisShard::take_keys(Context& ctx, NodeId from, const MigrateKeys& keys) {
   keep(ctx, written, keys.size);
   come_[slot_at(keys.entry.range.from)] = {keys.batches, keys.number + 1};
   keep_slots(ctx);
-  ctx.record(kBatchReceived, from, keys.size, keys.entry.epoch, keys.number);
+  ctx.record(kBatchReceived, {.shard = from, .bytes = keys.size, .copy = keys.entry.epoch, .batch = keys.number});
   ctx.send(from, KeysMigrated{keys.entry, keys.number});
 }
 

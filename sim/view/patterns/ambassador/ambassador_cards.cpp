@@ -29,7 +29,8 @@ class AmbassadorCards final : public Contributor {
   void refresh() override {
     endpoints_.refresh();
     log_feed_.read_all([&](const run_file::Event& event) {
-      logs_[group_of(event.record.node).name].add(event.record, event.record.peer);
+      const NodeId endpoint = event.record.as<ambassador::UpstreamEnded>().endpoint;
+      logs_[group_of(event.record.node).name].add(event.record, endpoint);
     });
   }
 

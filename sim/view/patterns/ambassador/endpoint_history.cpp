@@ -22,6 +22,12 @@ constexpr ProxyStateEvents kProxyStates[] = {
     {calls::kPanicBegan, calls::kPanicEnded, "panic mode"},
     {ambassador::kCertificateExpired, ambassador::kCertificateIssued, "certificate expired"}};
 
+// What those events share: the endpoint, or in panic mode an instance of its group. A certificate's events have none.
+struct OfProxyState {
+  NodeId host = kNoNode;
+  ORRERY_FIELDS(host, _, _, _);
+};
+
 std::vector<Name> proxyStateEvents() {
   std::vector<Name> events{calls::kHostUnlisted, calls::kPoliciesSet};
   for (const ProxyStateEvents& state : kProxyStates) events.insert(events.end(), {state.begins, state.ends});
@@ -54,14 +60,15 @@ void EndpointHistory::follow(const Record& record) {
         close(spans);
   if (calls::is_endpoint_removal(record))
     for (const ProxyState state : {ProxyState::ejected, ProxyState::unhealthy})
-      close(spans_[{state, record.peer, record.node}]);
+      close(spans_[{state, record.as<calls::OfEndpoint>().endpoint, record.node}]);
   for (std::size_t n = 0; n < std::size(kProxyStates); ++n) {
     const bool begins = record.name == kProxyStates[n].begins.id();
     if (!begins && record.name != kProxyStates[n].ends.id()) continue;
     const auto state = static_cast<ProxyState>(n);
-    std::vector<ProxySpan>& spans = spans_[{state, record.peer, record.node}];
+    const NodeId host = record.as<OfProxyState>().host;
+    std::vector<ProxySpan>& spans = spans_[{state, host, record.node}];
     close(spans);
-    if (begins) spans.push_back({state, record.node, record.peer, record.id, record.time});
+    if (begins) spans.push_back({state, record.node, host, record.id, record.time});
   }
 }
 

@@ -86,7 +86,7 @@ class PolicyCards final : public Contributor {
         writes_[group->name].set(record.id, {writes_[group->name].latest().first + 1, record.time});
       else if (record.kind != RecordKind::event)
         failures_.add(record.id);
-      else if (record.name == client::kRetried.id() || record.b > 1)
+      else if (record.name == client::kRetried.id() || calls::kAttempted.of(record).attempt > 1)
         retries_[group->name].add(record.id);
     });
   }
@@ -238,10 +238,11 @@ class PolicyCards final : public Contributor {
     std::map<std::pair<std::string, std::string>, std::int64_t> counts;
     const auto attempts = input_.file.events_of(RecordKind::event, calls::kAttempted.id(), RecordId{1}, kCallsMax);
     const auto& nodes = input_.file.info().nodes;
+    const OperationNumber operation = requests[0].record.as<records::Invoked>().operation;
     for (const auto& [call, details] : attempts)
-      if (call.id <= frame.event && call.a == requests[0].record.a &&
-          index(std::max(call.node, call.peer)) < nodes.size())
-        ++counts[{nodes[index(call.node)].group, nodes[index(call.peer)].group}];
+      if (const auto sent = calls::kAttempted.of(call);
+          call.id <= frame.event && sent.operation == operation && index(std::max(call.node, sent.next)) < nodes.size())
+        ++counts[{nodes[index(call.node)].group, nodes[index(sent.next)].group}];
     if (counts.empty() || attempts.size() == kCallsMax) return;
     for (const auto& [link, count] : counts)
       content.links.push_back(

@@ -23,6 +23,13 @@ constexpr std::pair<Name, std::string_view> kProxyRemarks[] = {{calls::kBreakerR
                                                                {calls::kCacheHit, "from the cache"},
                                                                {calls::kFellBack, "fallback"}};
 
+// What a proxy's events about a request share. Those in ambassador::kEnds have no client.
+struct OfProxyRequest {
+  OperationNumber operation = 0;
+  std::int64_t client = 0;  // its index; a NodeId would truncate the value of an unrelated event
+  ORRERY_FIELDS(_, operation, _, client);
+};
+
 std::vector<Name> proxyEvents() {
   std::vector<Name> events{ambassador::kAccepted, calls::kAttempted, calls::kHedged, calls::kRedirected};
   events.insert(events.end(), std::begin(ambassador::kEnds), std::end(ambassador::kEnds));
@@ -130,8 +137,8 @@ void ProxyRequests::follow(const Record& record, HandlerSpans& spans) {
     });
   } else if (record.name == ambassador::kAccepted.id()) {
     if (const std::optional<Span> serving = spans.take(record, arrival)) open_[serving->id] = requests_.size();
-    requests_.push_back(
-        {record.id, record.node, record.peer, NodeId{static_cast<std::uint32_t>(record.c)}, record.a, record.time});
+    const auto accepted = ambassador::kAccepted.of(record);
+    requests_.push_back({record.id, record.node, accepted.caller, accepted.client, accepted.operation, record.time});
     if (listener_) listener_(requests_.size() - 1, record);
   } else if (const std::optional<std::size_t> way = ambassador::end_of(record)) {
     constexpr AttemptEnd kWays[ambassador::kWaysToEnd] = {AttemptEnd::answered, AttemptEnd::failed,
@@ -169,10 +176,11 @@ std::optional<RecordId> ProxyRequests::arrivalOf(RecordId event) const {
   const auto about = file_.event(event);
   if (!about || about->record.kind != RecordKind::event) return std::nullopt;
   const Record& record = about->record;
+  const auto named = record.as<OfProxyRequest>();
   const std::span<const ProxyRequest> earlier = until(event);
   const auto found = std::find_if(earlier.rbegin(), earlier.rend(), [&](const ProxyRequest& request) {
-    if (request.proxy != record.node || request.operation != record.a) return false;
-    return ambassador::end_of(record) ? request.outcome.event == event : index(request.client) == record.c;
+    if (request.proxy != record.node || request.operation != named.operation) return false;
+    return ambassador::end_of(record) ? request.outcome.event == event : index(request.client) == named.client;
   });
   return found == earlier.rend() ? std::nullopt : std::optional(found->accepted);
 }

@@ -89,11 +89,12 @@ class BreakerCards final : public Contributor {
     for (const auto& [event, phase] : log.periods.last(3, now))
       if (phase.state == BreakerState::open) view.opened = event;
     const Record& change = view.phase.began;
+    const auto counted = change.as<calls::BreakerTransition>();
     const bool is_open = view.phase.state == BreakerState::open;
     const std::int64_t size = view.phase.counts_probes() ? settings.half_open_calls
                               : settings.window_time     ? kCellsMax
                                                          : settings.window_calls;
-    view.window = is_open ? log.window(change.a, change.id) : log.window(size, now);
+    view.window = is_open ? log.window(counted.calls, change.id) : log.window(size, now);
     for (const auto& [event, call] : view.window) {
       ++view.calls;
       view.failed += call.hasFailed ? 1 : 0;
@@ -101,7 +102,7 @@ class BreakerCards final : public Contributor {
       view.late += call.isLate ? 1 : 0;
     }
     if (is_open)
-      std::tie(view.calls, view.failed, view.slow) = std::tuple(change.a, change.b, change.c % calls::kEndpointsOwn);
+      std::tie(view.calls, view.failed, view.slow) = std::tuple(counted.calls, counted.failed, counted.slow_count());
     // Only the slow calls explain this opening.
     if (is_open && view.slow > 0 && view.calls > 0 && !reaches(view.failed, view.calls, settings.failure_rate))
       view.failed = 0;

@@ -51,14 +51,16 @@ void BreakerModel::count(const Record& record) {
   std::vector<CallCounts>& counts = counts_[index(record.node)];
   if (counts.empty()) counts.resize(kBuckets + 1);
   CallCounts& here = counts[std::min(static_cast<std::size_t>(record.time.since_start() / bucket_), kBuckets)];
-  BreakerLog& breaker = logs_[{record.node, record.peer}];
+  const NodeId target = record.as<calls::OfBreaker>().target;
+  BreakerLog& breaker = logs_[{record.node, target}];
   if (record.name == calls::kBreakerRefused.id()) {
     ++here.refused;
     breaker.rejections.add(record.id);
     return breaker.calls.set(record.id, {.isRejected = true});
   }
-  const BreakerPeriod& period = history_.add({record.node, record.peer});
-  BreakerCall call{Duration::nanoseconds(record.b), record.a != 0};
+  const BreakerPeriod& period = history_.add({record.node, target});
+  const auto heard = calls::kBreakerHeard.of(record);
+  BreakerCall call{heard.duration, heard.is_error};
   call.isLate = period.state == BreakerState::half_open && record.time - call.took < period.from();
   ++here.heard;
   breaker.recorded.set(record.id, call);

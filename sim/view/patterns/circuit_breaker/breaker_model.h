@@ -51,7 +51,7 @@ class BreakerModel {
   // Reads on; false where all that the file holds is read.
   bool readOn(std::size_t events, const std::function<void(const Record&)>& onRead = {});
 
-  // `peer` is as in the breaker's events. Empty if the breaker has done nothing.
+  // `peer` is the target in the breaker's events. Empty if the breaker has done nothing.
   const BreakerLog& log(NodeId node, NodeId peer) const;
 
   const std::vector<BreakerLane>& lanes() const { return lanes_; }

@@ -108,11 +108,10 @@ class BreakerPanel final : public PanelSource {
     std::string text(breaker_state_text(piece.state));
     text += piece.from() == Instant::start() ? " since the start" : " since " + view::instantText(piece.from());
     // The counts of a half-open breaker date from before it opened.
-    if (const Record& event = piece.began;
-        piece.cause == BreakerPeriod::Cause::rule && piece.state != BreakerState::half_open && event.a > 0) {
-      text += fmt::format(": {} of {} calls failed", event.b, event.a);
-      if (const std::int64_t slow = event.c % calls::kEndpointsOwn; slow > 0)
-        text += fmt::format(", {} were slow", slow);
+    if (const auto window = piece.began.as<calls::BreakerTransition>();
+        piece.cause == BreakerPeriod::Cause::rule && piece.state != BreakerState::half_open && window.calls > 0) {
+      text += fmt::format(": {} of {} calls failed", window.failed, window.calls);
+      if (const std::int64_t slow = window.slow_count(); slow > 0) text += fmt::format(", {} were slow", slow);
     }
     return piece.why.empty() ? text : text + "; " + piece.why;
   }

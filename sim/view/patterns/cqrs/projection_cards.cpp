@@ -134,7 +134,8 @@ struct ProjectionCards {
     Parts parts;
     if (!out.is_up(nodes)) parts.push_back(count_part(model.behind(one, now), "change", "behind", Ink::slow));
     if (const Record* poison = poison_of(one))
-      parts.push_back({.label = {fmt::format("stuck on key {}, a poison event", poison->c), Ink::refusing}});
+      parts.push_back({.label = {fmt::format("stuck on key {}, a poison event", consuming::kWorkFailed.of(*poison).key),
+                                 Ink::refusing}});
     if (const auto rebuilt = model.rebuilt(nodes[0], now); rebuilt && out.is_up(nodes))
       parts.push_back(
           {Part::Type::gauge,
@@ -172,7 +173,9 @@ struct ProjectionCards {
     Parts parts;
     if (const Record* gone = stopped_by(cqrs::kPositionGone, one)) {
       card.state = {"stuck", Ink::refusing};
-      parts.push_back(lost_part(fmt::format("needs entry {}, log starts at {}", gone->a, gone->b), gone->b - gone->a));
+      const LogPositionGone gap = cqrs::kPositionGone.of(*gone);
+      parts.push_back(lost_part(fmt::format("needs entry {}, log starts at {}", gap.position, gap.log_start),
+                                gap.log_start - gap.position));
       parts.push_back(count_part(model.behind(one, now), "change", "not published", Ink::refusing));
       return parts;
     }
@@ -180,10 +183,15 @@ struct ProjectionCards {
         changes_around(progress.next, one, {fmt::format("{} published", model.count(&Counts::applied, nodes, now))}));
     parts.push_back(count_part(model.count(&Counts::repeated, nodes, now), "", "published again", Ink::refusing));
     if (const Record* reset = model.recorded().find_latest(kLogPositionReset, nodes, now))
-      parts.push_back({.label = {reset->c == 1 ? "took a new snapshot" : "skipped ahead in the log", Ink::undecided}});
-    if (const Record* confirmed = model.recorded().find_latest(cqrs::kReadConfirmed, nodes, now))
-      parts.push_back({.label = {fmt::format("checkpoint at {}, log released up to {}", confirmed->b, confirmed->a),
-                                 confirmed->a > confirmed->b ? Ink::undecided : Ink::quiet}});
+      parts.push_back(
+          {.label = {kLogPositionReset.of(*reset).has_snapshot ? "took a new snapshot" : "skipped ahead in the log",
+                     Ink::undecided}});
+    if (const Record* confirmed = model.recorded().find_latest(cqrs::kReadConfirmed, nodes, now)) {
+      const cqrs::LogReadConfirmed read = cqrs::kReadConfirmed.of(*confirmed);
+      parts.push_back(
+          {.label = {fmt::format("checkpoint at {}, log released up to {}", read.saved_position, read.position),
+                     read.position > read.saved_position ? Ink::undecided : Ink::quiet}});
+    }
     return parts;
   }
 
@@ -263,7 +271,8 @@ struct ProjectionCards {
                               : "after restarting from an older checkpoint"));
     if (const Record* poison = poison_of(one))
       out.say(Rank::failing, group,
-              fmt::format("{} is stuck on a poison event for key {}, and all later changes wait", name, poison->c));
+              fmt::format("{} is stuck on a poison event for key {}, and all later changes wait", name,
+                          consuming::kWorkFailed.of(*poison).key));
   }
 
   void say_one_key(const std::string& name, std::int64_t behind) const {
@@ -377,8 +386,10 @@ struct ProjectionCards {
   void say_relay() const {
     const Follower& one = model.followers().front();
     if (const Record* gone = stopped_by(cqrs::kPositionGone, one)) {
-      const bool has_released = std::ranges::any_of(model.recorded().until(cqrs::kReadConfirmed, gone->node, gone->id),
-                                                    [&](const Record& confirmed) { return confirmed.a > gone->a; });
+      const std::int64_t needed = cqrs::kPositionGone.of(*gone).position;
+      const bool has_released = std::ranges::any_of(
+          model.recorded().until(cqrs::kReadConfirmed, gone->node, gone->id),
+          [&](const Record& confirmed) { return cqrs::kReadConfirmed.of(confirmed).position > needed; });
       const std::string text = group.name + " has lost its place in the log";
       if (!has_released || has_replication_slots(*group.linked(LinkType::reads)))
         return out.say(Rank::loss, group, text);

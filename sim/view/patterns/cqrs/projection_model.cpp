@@ -61,18 +61,19 @@ bool ProjectionModel::follow(const Record& record) {
 }
 
 void ProjectionModel::follow_attempt(const Record& record) {
-  const auto open = open_.find(record.a);
+  const auto attempt = calls::kAttempted.of(record);
+  const auto open = open_.find(attempt.operation);
   if (open == open_.end() || !open->second.is_query) return;
   // A router that rejects a stale view asks the write side next.
   const GroupSpec* caller = open->second.server == kNoNode ? nullptr : system_.group_of(record.node);
   const bool is_rerouted = caller != nullptr && routing_of(*caller) == Routing::by_operation;
-  if (contains(group_, record.peer) || is_source(record.peer) || is_rerouted) open->second.server = record.peer;
+  if (contains(group_, attempt.next) || is_source(attempt.next) || is_rerouted) open->second.server = attempt.next;
 }
 
 bool ProjectionModel::follow_write(const Record& record) {
-  if (record.name == pubsub::kMessageStored.id()) {
+  if (const auto stored = pubsub::kMessageStored.in(record)) {
     // The messages of a publisher have no versions; they are numbered for each key.
-    const auto open = open_.find(record.a);
+    const auto open = open_.find(stored->operation);
     if (open == open_.end() || !is_source(open->second.client) || open->second.server != kNoNode) return false;
     open->second.server = record.node;
     write({open->second.key, newest(open->second.key, record.id) + 1, record.time, record.id});
@@ -82,7 +83,7 @@ bool ProjectionModel::follow_write(const Record& record) {
   const auto serve = [&](std::int64_t operation) {
     if (const auto open = open_.find(operation); open != open_.end()) open->second.server = record.node;
   };
-  if (record.name == service::kEffectApplied.id()) serve(record.a);
+  if (const auto effect = service::kEffectApplied.in(record)) serve(effect->operation);
   const CommitHistory::Update update = history_.follow(record);
   if (update.kind == CommitHistory::Update::appended) {
     const Commit& commit = history_.commits().back();
@@ -123,7 +124,7 @@ bool ProjectionModel::follow_member(const Record& record) {
   Follower& follower = followers_[follower_index(record.node)];
   const bool is_incident = std::ranges::any_of(kProjectionIncidents, is);
   if (is_incident) recorded_.add(record, record.node);
-  if (is_view(*group_.kind) ? is(cqrs::kProjected) || (is(cqrs::kRecovered) && record.c > 0)
+  if (is_view(*group_.kind) ? is(cqrs::kProjected) || (is(cqrs::kRecovered) && cqrs::kRecovered.of(record).version > 0)
                             : is(consuming::kMessageDone)) {
     apply(follower, record, record.id);
   } else if (is(cqrs::kRebuildBegan) || is(cqrs::kProjectedAnew)) {
@@ -133,7 +134,8 @@ bool ProjectionModel::follow_member(const Record& record) {
   } else if (is(cqrs::kRebuildEnded)) {
     clear_view(record.node, record.id);
     for (const Record& change : std::exchange(second_views_[record.node], {})) apply(follower, change, record.id);
-  } else if (record.kind == RecordKind::restarted && record.a == 0 && is_view(*group_.kind)) {
+  } else if (record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk &&
+             is_view(*group_.kind)) {
     clear_view(record.node, record.id);
   } else {
     return is_incident;
@@ -142,9 +144,12 @@ bool ProjectionModel::follow_member(const Record& record) {
 }
 
 void ProjectionModel::apply(Follower& follower, const Record& record, RecordId event) {
-  const bool is_relayed = record.name == consuming::kMessageDone.id();
-  const std::int64_t key = is_relayed ? record.c : record.b, named = is_relayed ? record.b : record.c;
-  const bool is_repeated_message = named == 0 && record.a > 1 && is_view(*group_.kind);
+  const auto relayed = consuming::kMessageDone.in(record);
+  const auto applied = relayed
+                           ? cqrs::Projected{.source = relayed->client, .key = relayed->key, .version = relayed->number}
+                           : record.as<cqrs::Projected>();
+  const std::int64_t key = applied.key, named = applied.version;
+  const bool is_repeated_message = named == 0 && applied.changes > 1 && is_view(*group_.kind);
   const std::int64_t before = follower.versions[key].latest();
   const std::int64_t version = named > 0 ? named : before + (is_repeated_message ? 0 : 1);
   follower.versions[key].set(event, version);
@@ -153,7 +158,7 @@ void ProjectionModel::apply(Follower& follower, const Record& record, RecordId e
   // Several stores can have this version of the key.
   const auto rank = [&](const auto& entry) {
     const Fate fate = follower.fates[entry.second].latest();
-    return std::tuple(fate == Fate::erased, fate == Fate::applied, changes_[entry.second].store != record.peer);
+    return std::tuple(fate == Fate::erased, fate == Fate::applied, changes_[entry.second].store != applied.source);
   };
   const auto [first, last] = numbers_.equal_range({key, version});
   const auto found = std::min_element(first, last, [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
@@ -163,7 +168,7 @@ void ProjectionModel::apply(Follower& follower, const Record& record, RecordId e
     if (is_view(*group_.kind)) pass_over(follower, found->second, before, event);
   }
   // A change that is recovered or rebuilt was applied earlier.
-  if (record.name != cqrs::kProjected.id() && !is_relayed) return;
+  if (record.name != cqrs::kProjected.id() && !relayed) return;
   Progress& progress = follower.progress.change(event);
   ++progress.applied;
   by_node_[record.node].applied.add(event);
@@ -222,13 +227,15 @@ void ProjectionModel::set_fate(Follower& follower, std::size_t change, Fate fate
 bool ProjectionModel::follow_operation(const Record& record) {
   const std::optional<ReadAge> age = is_view(*group_.kind) ? ages_.follow(record) : std::nullopt;
   if (record.kind == RecordKind::invoked) {
-    open_[record.a] = {.name = record.name,
-                       .client = record.node,
-                       .key = record.b,
-                       .is_query = record.name == client_history::kGet.id()};
+    const auto invoked = record.as<records::Invoked>();
+    open_[invoked.operation] = {.name = record.name,
+                                .client = record.node,
+                                .key = invoked.key,
+                                .is_query = record.name == client_history::kGet.id()};
     return false;
   }
-  const auto open = open_.find(record.a);
+  const auto completed = record.as<records::Completed>();
+  const auto open = open_.find(completed.operation);
   if (open == open_.end()) return false;
   Completed done = open->second;
   // A publisher that does not wait for the broker ends its operation before the message is stored.
@@ -236,7 +243,7 @@ bool ProjectionModel::follow_operation(const Record& record) {
   if (done.server == kNoNode || record.kind != RecordKind::ok || !is_view(*group_.kind)) return false;
   done.event = record.id;
   done.time = record.time;
-  done.version = record.b;
+  done.version = completed.version;
   done.newest = newest(done.key, record.id);
   done.is_stale = age && age->versions > 0;
   done.misses_own = age && age->misses_own;

@@ -43,7 +43,8 @@ class DatabaseCards final : public GroupCards {
   void describe(const GroupScene& scene) override;
   std::int64_t commits(RecordIndex::Nodes nodes, RecordId now) const {
     const Record last = records_.latest({database::kLogCommitted, database::kPromoted}, nodes, now);
-    return is(last, database::kPromoted) ? last.c : last.b;
+    return is(last, database::kPromoted) ? database::kPromoted.of(last).changes
+                                         : database::kLogCommitted.of(last).total_changes;
   }
   // The commits of the latest primary that no standby had replayed at its last heartbeat.
   std::int64_t unreplicated(NodeId primary, RecordId now) const;
@@ -54,7 +55,7 @@ class DatabaseCards final : public GroupCards {
   const std::unique_ptr<Measure> measure_;  // of the metric commits_lost
   const bool has_own_claim_;
   std::vector<const GroupSpec*> captures_;
-  RecordIndex records_;  // lags and slots are filed under their peer
+  RecordIndex records_;  // lags are filed under their standby, and slots under their owner
   Succession succession_;
   NodeId committer_ = kNoNode;
   std::int64_t lost_total_ = 0;
@@ -66,8 +67,9 @@ void DatabaseCards::follow(const Record& record) {
   if (!contains(group_, record.node)) return;
   succession_.follow(record, database::kPrimary);
   if (record.kind != RecordKind::event) return;
-  records_.add(
-      record, is(record, database::kLagMeasured) || is(record, database::kSlotInvalidated) ? record.peer : record.node);
+  const auto lag = database::kLagMeasured.in(record);
+  const auto slot = database::kSlotInvalidated.in(record);
+  records_.add(record, lag ? lag->standby : slot ? slot->owner : record.node);
   if (is(record, database::kLogCommitted)) committer_ = record.node;
   measure_->on_record(record);
   if (const std::int64_t total = std::llround(measure_->figure("commits_lost", {}).value_or(0)); total > lost_total_)
@@ -77,8 +79,11 @@ void DatabaseCards::follow(const Record& record) {
 std::int64_t DatabaseCards::unreplicated(NodeId primary, RecordId now) const {
   if (group_.nodes.size() == 1 || group_.values.word("commit") != "asynchronous") return 0;
   std::int64_t least = commits(primary, now);
-  for (const NodeId node : group_.nodes)
-    if (node != primary) least = std::min(least, records_.latest({database::kLagMeasured}, node, now).b);
+  for (const NodeId node : group_.nodes) {
+    if (node == primary) continue;
+    const Record lag = records_.latest({database::kLagMeasured}, node, now);
+    least = std::min(least, database::kLagMeasured.of(lag).log_records);
+  }
   return least;
 }
 
@@ -92,8 +97,9 @@ Part DatabaseCards::slot_part(const GroupScene& scene, NodeId primary, const Gro
   }
   if (is(slot, database::kSlotInvalidated))
     return {.label = {fmt::format("slot of {} invalidated", capture.name), Ink::refusing}};
+  const Record measured = records_.latest({database::kLogMeasured}, primary, scene.now);
   return {.label = {fmt::format("{}slot for {}; log size {}", exists(slot) ? "new " : "", capture.name,
-                                bytes_text(records_.latest({database::kLogMeasured}, primary, scene.now).a))}};
+                                bytes_text(database::kLogMeasured.of(measured).bytes))}};
 }
 
 std::vector<Part> DatabaseCards::primary_parts(const GroupScene& scene, NodeId node) const {
@@ -108,7 +114,7 @@ std::vector<Part> DatabaseCards::primary_parts(const GroupScene& scene, NodeId n
                 fmt::format("{} acknowledges commits that no standby has confirmed", scene.name(node)));
   }
   if (!scene.state(node).up) return parts;
-  if (records_.latest({database::kLogDiskChanged}, node, scene.now).a == 1) {
+  if (database::kLogDiskChanged.of(records_.latest({database::kLogDiskChanged}, node, scene.now)).is_full) {
     parts.push_back({.label = {"log disk full", Ink::refusing}});
     scene.say(Rank::transition,
               fmt::format("{} fails writes, because retained log has filled its disk", scene.name(node)));
@@ -120,17 +126,18 @@ std::vector<Part> DatabaseCards::primary_parts(const GroupScene& scene, NodeId n
 
 Part DatabaseCards::standby_part(const GroupScene& scene, NodeId node) const {
   constexpr Duration kInFlight = Duration::milliseconds(20);
-  Record lag = records_.latest({database::kLagMeasured}, node, scene.now);
+  const Record lag = records_.latest({database::kLagMeasured}, node, scene.now);
+  const database::StandbyLag measured = database::kLagMeasured.of(lag);
   // A record that was in flight at the latest measurement has arrived by now.
-  if (lag.a < kInFlight.nanoseconds()) lag.b = 0;
+  const std::int64_t behind = measured.lag < kInFlight ? 0 : measured.log_records;
   const bool is_current = exists(lag) && scene.is_running(node) && scene.reachable(node, {&lag.node, 1}) > 0;
   Text label{is_current ? "log: up to date" : "copy of the log"};
   // The figure is as old as the last heartbeat.
-  if (lag.b > 0)
-    label = {(scene.is_running(lag.node) ? "about " : "") + counted(lag.b, "log record") + " behind",
-             lag.b > kMarkedCells ? Ink::undecided : Ink::quiet};
-  if (lag.b > 0 && !scene.is_running(lag.node)) label.text += " at " + time_text(lag.time);
-  return commits_part(std::move(label), commits(group_.nodes, scene.now), lag.b);
+  if (behind > 0)
+    label = {(scene.is_running(lag.node) ? "about " : "") + counted(behind, "log record") + " behind",
+             behind > kMarkedCells ? Ink::undecided : Ink::quiet};
+  if (behind > 0 && !scene.is_running(lag.node)) label.text += " at " + time_text(lag.time);
+  return commits_part(std::move(label), commits(group_.nodes, scene.now), behind);
 }
 
 void DatabaseCards::describe(const GroupScene& scene) {

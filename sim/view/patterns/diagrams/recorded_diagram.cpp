@@ -64,7 +64,11 @@ void RecordedDiagram::take(const run_file::Event& event) {
       follow(record);
       break;
     }
-    case RecordKind::invoked: invocations_[record.a] = {record.name, record.node, record.b, record.c}; [[fallthrough]];
+    case RecordKind::invoked: {
+      const auto [target, operation, key, value] = record.as<records::Invoked>();
+      invocations_[operation] = {record.name, record.node, key, value};
+      [[fallthrough]];
+    }
     default: is_change = follow(record);
   }
   if (is_change && (changes_.empty() || changes_.back() != record.time)) changes_.push_back(record.time);
@@ -72,13 +76,13 @@ void RecordedDiagram::take(const run_file::Event& event) {
 
 void RecordedDiagram::begin_fault(const run_file::Event& event) {
   const Record& record = event.record;
-  const std::string_view verb = file().name(static_cast<NameId>(record.a));
+  const std::string_view verb = file().name(record.as<records::Fault>().verb);
   const FaultVerb* declared = find_fault_verb(verb);
   FaultSpan fault{.began = record.id,
                   .id = record.name,
                   .from = record.time,
                   .condition = condition_after(verb),
-                  .is_lasting = declared != nullptr && declared->lasting && record.b > 0};
+                  .is_lasting = declared != nullptr && declared->lasting && record.as<records::Fault>().nodes_hit > 0};
   shown_fault_.set(record.id, fault);
   if (!fault.is_lasting) return;
   const Description whom = fault.condition.empty() ? Description() : event.description();

@@ -62,7 +62,8 @@ bool EventSourcingDiagram::follow(const Record& record) {
   if (record.kind == RecordKind::crashed && handlers_.size() == 1 && is_handler(record.node))
     crash_.set(record.id, record.id);
   if (record.name != calls::kAttempted.id()) return model_.follow(record);
-  const Invocation* invoked = is_handler(record.peer) ? invocation(record.a) : nullptr;
+  const auto attempt = calls::kAttempted.of(record);
+  const Invocation* invoked = is_handler(attempt.next) ? invocation(attempt.operation) : nullptr;
   if (invoked != nullptr) command_.set(record.id, {*invoked, record.time, record.id});
   return invoked != nullptr;
 }
@@ -93,8 +94,8 @@ void EventSourcingDiagram::draw_command(Canvas& canvas, RecordId now) const {
                .subject = {.node = handlers_.front()}};
   const Record* replay = model_.recorded().find_latest(event_sourcing::kAggregateLoaded, handlers_, now);
   if (replay != nullptr && replay->id > crash_.at(now))
-    handler.lines.push_back(
-        {fmt::format("at {} it replayed {} to get the state", time_text(replay->time), counted(replay->a, "event"))});
+    handler.lines.push_back({fmt::format("at {} it replayed {} to get the state", time_text(replay->time),
+                                         counted(event_sourcing::kAggregateLoaded.of(*replay).events, "event"))});
   else
     handler.lines.push_back(
         {contains(store_, handlers_.front()) ? "applies each event to its state in memory" : "has no state in memory",
@@ -104,7 +105,8 @@ void EventSourcingDiagram::draw_command(Canvas& canvas, RecordId now) const {
     handler.lines.push_back(
         {fmt::format("{} rejected: version conflict", counted(conflicts, "append")), Ink::refusing});
   if (const Record* load = model_.recoveries().find_latest(event_sourcing::kAggregateLoaded, handlers_, now))
-    handler.lines.push_back({"after its restart it rebuilt the state from " + counted(load->a, "event")});
+    handler.lines.push_back({"after its restart it rebuilt the state from " +
+                             counted(event_sourcing::kAggregateLoaded.of(*load).events, "event")});
   canvas.card(kLogHandler, handler);
   canvas.arrow({{kLogHandler.x + 40, kLogHandler.bottom()}, {kLogHandler.x + 40, kLog.y}}, {Ink::in_charge}, 3);
   canvas.text({kLogHandler.x + 48, kLogHandler.bottom(), 70, 18}, "append", Ink::quiet);

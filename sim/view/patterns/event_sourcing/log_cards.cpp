@@ -128,9 +128,12 @@ struct LogCards {
       parts.push_back(count_part(model.unfinished(now).orders, "paid order", "not shipped", Ink::refusing));
     if (is_overdue(&LogModel::Unfinished::coins))
       parts.push_back(count_part(model.unfinished(now).coins, "unit", "sent but not received", Ink::refusing));
-    if (const Record* cut = latest(es::kTruncated, nodes))
-      parts.push_back({.label = {fmt::format("stream {} truncated, {} deleted", cut->a, counted(cut->c, "event")),
-                                 Ink::undecided}});
+    if (const Record* truncated = latest(es::kTruncated, nodes)) {
+      const es::StreamTruncated cut = es::kTruncated.of(*truncated);
+      parts.push_back(
+          {.label = {fmt::format("stream {} truncated, {} deleted", cut.stream, counted(cut.deleted, "event")),
+                     Ink::undecided}});
+    }
     parts.push_back(count_part(count(es::kStreamDeleted, nodes), "stream", "deleted", Ink::undecided));
     parts.push_back(parked_events());
     parts.push_back(count_part(count(es::kSnapshotKept, nodes), "snapshot", "saved"));
@@ -153,8 +156,9 @@ struct LogCards {
 
   // Empty if the aggregate's last event is not among the latest.
   std::string replayed_state(const Record& load) const {
+    const std::int64_t stream = es::kAggregateLoaded.of(load).stream;
     for (auto commit = log.rbegin(); commit != log.rend() && commit - log.rbegin() < kCellsMax; ++commit)
-      if (commit->entity == load.c && commit->made < load.id) return model.state_after(*commit, now).text;
+      if (commit->entity == stream && commit->made < load.id) return model.state_after(*commit, now).text;
     return {};
   }
 
@@ -163,14 +167,17 @@ struct LogCards {
       card.state = {"upgraded", Ink::good};
     Parts parts;
     if (const Record* failure = latest(es::kRebuildFailed, nodes); out.is_recent(failure))
-      parts.push_back({.label = {fmt::format("cannot load stream {}, no usable snapshot", failure->c), Ink::refusing}});
-    if (const Record* load = last_replay(nodes); load != nullptr && load->a > 0) {
+      parts.push_back(
+          {.label = {fmt::format("cannot load stream {}, no usable snapshot", es::kRebuildFailed.of(*failure).stream),
+                     Ink::refusing}});
+    if (const Record* load = last_replay(nodes); load != nullptr && es::kAggregateLoaded.of(*load).events > 0) {
+      const es::AggregateLoaded loaded = es::kAggregateLoaded.of(*load);
       const Text label{
-          fmt::format("replayed {} ({})", counted(load->a, "event"), phrase::duration(Duration::nanoseconds(load->b))),
-          load->a > kLongReplay ? Ink::slow : Ink::quiet};
+          fmt::format("replayed {} ({})", counted(loaded.events, "event"), phrase::duration(loaded.duration)),
+          loaded.events > kLongReplay ? Ink::slow : Ink::quiet};
       const auto numbered = [](std::int64_t n) { return Item{std::to_string(n + 1)}; };
-      parts.push_back(std::ssize(log) <= kCellsMax ? log_part(label, load->a, numbered) : Part{.label = label});
-      if (load->a > kLongReplay) parts.back() = {Part::Type::queue, label, static_cast<double>(load->a)};
+      parts.push_back(std::ssize(log) <= kCellsMax ? log_part(label, loaded.events, numbered) : Part{.label = label});
+      if (loaded.events > kLongReplay) parts.back() = {Part::Type::queue, label, static_cast<double>(loaded.events)};
       if (const std::string state = replayed_state(*load); !state.empty() && std::ssize(log) <= kCellsMax)
         parts.push_back({.label = {"and got " + state, Ink::text}});
     } else if (std::ranges::all_of(nodes, [&](const NodeId& node) { return last_replay({&node, 1}) == nullptr; })) {
@@ -187,11 +194,14 @@ struct LogCards {
   const Record* failing_event(Nodes nodes, const Subscription& one) const {
     const Record *retry = latest(es::kEventRetried, nodes),
                  *parked = latest(consuming::kDeadLettered, one.group->nodes);
-    if (!out.is_recent(retry) || retry->b <= 2 || (parked != nullptr && parked->id > retry->id)) return nullptr;
+    if (!out.is_recent(retry)) return nullptr;
+    const es::EventRetried retried = es::kEventRetried.of(*retry);
+    if (retried.attempt <= 2 || (parked != nullptr && parked->id > retry->id)) return nullptr;
+    const auto number_of = [](const Record& done) { return consuming::kMessageDone.of(done).number; };
     for (const NodeId node : one.group->nodes) {
       const auto handled = model.recorded().until(consuming::kMessageDone, node, now);
       const auto since = std::ranges::upper_bound(handled, retry->id, {}, &Record::id);
-      if (std::ranges::count(since, handled.end(), retry->a, &Record::b) > 0) return nullptr;
+      if (std::ranges::count(since, handled.end(), retried.position, number_of) > 0) return nullptr;
     }
     return retry;
   }
@@ -213,8 +223,11 @@ struct LogCards {
                                 : "caught up",
                      behind > kNotableLag ? Ink::slow : Ink::quiet};
     Parts parts;
-    if (const Record* retry = failing_event(nodes, one))
-      parts.push_back({.label = {fmt::format("event {} fails, attempt {}", retry->a, retry->b), Ink::refusing}});
+    if (const Record* retry = failing_event(nodes, one)) {
+      const es::EventRetried retried = es::kEventRetried.of(*retry);
+      parts.push_back(
+          {.label = {fmt::format("event {} fails, attempt {}", retried.position, retried.attempt), Ink::refusing}});
+    }
     parts.push_back(log_part({counted(count(consuming::kMessageDone, nodes), "event") + " handled"},
                              std::min<std::int64_t>(std::ssize(log), position + kCellsMax / 2), [&](std::int64_t n) {
                                return Item{.style = n < position ? Item::Style::solid : Item::Style::hollow};
@@ -268,7 +281,7 @@ struct LogCards {
     if (const Record* failure = latest(es::kRebuildFailed, group.nodes); out.is_recent(failure))
       out.say(Rank::loss, group,
               fmt::format("{} cannot load stream {}, since its old events are deleted and no snapshot replaces them",
-                          group.name, failure->c));
+                          group.name, es::kRebuildFailed.of(*failure).stream));
     const Record* load = last_replay(group.nodes);
     if (load == nullptr && !log.empty() && count(es::kAggregateLoaded, group.nodes) > 0 &&
         run_file::used_count(out.run.file, group.nodes) == 1)
@@ -276,7 +289,8 @@ struct LogCards {
               fmt::format("The state in memory is gone, but {} still has {} to rebuild it from", store.name,
                           counted(std::ssize(log), "event")));
     if (load == nullptr) return;
-    const std::string events = counted(load->a, "event");
+    const es::AggregateLoaded loaded = es::kAggregateLoaded.of(*load);
+    const std::string events = counted(loaded.events, "event");
     if (count(es::kUpgrade, group.nodes) > 0 && count(es::kRebuildFailed, group.nodes) == 0 &&
         count(es::kSnapshotKept, group.nodes) > 0)
       out.say(has_own_claim(out.run.scenario) ? Rank::transition : Rank::steady, group,
@@ -290,16 +304,17 @@ struct LogCards {
           Rank::steady, group,
           fmt::format("The version check has rejected {} from {}", counted(conflicts, "outdated append"), group.name));
     if (const Record* first = model.recoveries().find_latest(es::kAggregateLoaded, group.nodes, now))
-      out.content.conditions.push_back({Rank::steady,
-                                        fmt::format("After its restart {} rebuilt the state by replaying {}",
-                                                    out.name(first->node), counted(first->a, "event")),
-                                        group.name, true});
-    if (load->a == 0) return;
-    out.say(
-        claimed_figure(out.run.scenario).subject == "events_loaded" ? Rank::steady : Rank::routine, group,
-        fmt::format(
-            "{} replayed {} to get the state for its last command{}", group.name, events,
-            model.snapshot_of(load->c, load->id) == 0 && load->a > kLongReplay ? ", since there is no snapshot" : ""));
+      out.content.conditions.push_back(
+          {Rank::steady,
+           fmt::format("After its restart {} rebuilt the state by replaying {}", out.name(first->node),
+                       counted(es::kAggregateLoaded.of(*first).events, "event")),
+           group.name, true});
+    if (loaded.events == 0) return;
+    out.say(claimed_figure(out.run.scenario).subject == "events_loaded" ? Rank::steady : Rank::routine, group,
+            fmt::format("{} replayed {} to get the state for its last command{}", group.name, events,
+                        model.snapshot_of(loaded.stream, load->id) == 0 && loaded.events > kLongReplay
+                            ? ", since there is no snapshot"
+                            : ""));
   }
 
   void say_reader(const Subscription& one) const {
@@ -340,28 +355,30 @@ struct LogCards {
            group.name});
     if (const Record* retry = failing_event(group.nodes, one);
         retry != nullptr && count(consuming::kDeadLettered, group.nodes) == 0)
-      out.say(
-          Rank::failing, group,
-          fmt::format("{} keeps failing on event {}, and {} keeps redelivering it", group.name, retry->a, store.name));
+      out.say(Rank::failing, group,
+              fmt::format("{} keeps failing on event {}, and {} keeps redelivering it", group.name,
+                          es::kEventRetried.of(*retry).position, store.name));
     say_reader_progress(one, behind);
   }
 
   void say_reader_progress(const Subscription& one, std::int64_t behind) const {
     const GroupSpec& group = *one.group;
     const Record* began = latest(es::kSubscriptionBegan, group.nodes);
+    const auto start = began != nullptr ? es::kSubscriptionBegan.of(*began) : es::SubscriptionBegan{};
     const bool has_resumed = began != nullptr && began->id != one.position.until(now).front().since;
     if (const std::int64_t again = one.repeated.count(consuming::kMessageDone, group.nodes, now); again > 0)
       out.say(has_resumed ? Rank::failing : Rank::transition, group,
               fmt::format("{} has received {} again{}", group.name, counted(again, "event"),
                           !has_resumed || call_cards::first_crash(out.run, store, now) > began->id ? ""
-                          : began->a == 0 ? fmt::format(", since {} restarts without a checkpoint", store.name)
-                                          : fmt::format(", since {} restarted from its checkpoint at event {}",
-                                                        store.name, began->a)));
-    if (began != nullptr && !has_resumed && began->b > kNotableLag &&
-        std::min(began->b, one.position.at(now)) > began->a && group.values.duration("begins_at") > Duration())
+                          : start.position == 0 ? fmt::format(", since {} restarts without a checkpoint", store.name)
+                                                : fmt::format(", since {} restarted from its checkpoint at event {}",
+                                                              store.name, start.position)));
+    if (began != nullptr && !has_resumed && start.backlog > kNotableLag &&
+        std::min(start.backlog, one.position.at(now)) > start.position &&
+        group.values.duration("begins_at") > Duration())
       out.say(Rank::loss, group,
               fmt::format("{} has acted on {} from before it subscribed", group.name,
-                          counted(std::min(began->b, one.position.at(now) - began->a), "old event")));
+                          counted(std::min(start.backlog, one.position.at(now) - start.position), "old event")));
     if (behind > kNotableLag && !out.is_disk_stalled(store))
       out.say(Rank::transition, group,
               fmt::format("{} is {} behind {}", group.name, counted(behind, "event"), store.name));

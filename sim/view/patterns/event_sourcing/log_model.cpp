@@ -57,7 +57,10 @@ std::vector<Name> LogModel::events() {
 }
 
 bool LogModel::follow(const Record& record) {
-  if (record.kind == RecordKind::invoked && !has_event_log(*store_.kind)) commands_[record.a] = {record.name, record.c};
+  if (record.kind == RecordKind::invoked && !has_event_log(*store_.kind)) {
+    const auto invoked = record.as<records::Invoked>();
+    commands_[invoked.operation] = {record.name, invoked.value};
+  }
   if (record.kind == RecordKind::ordered) recorded_.add(record, record.node);
   if (record.kind == RecordKind::restarted) restarted_.insert(record.node);
   if (record.kind == RecordKind::resumed) resumed_[record.node].set(record.id, record.time);
@@ -67,10 +70,11 @@ bool LogModel::follow(const Record& record) {
   if (is_indexed) {
     recorded_.add(record, record.node);
     if (is_of_store && record.peer != kNoNode) recorded_.add(record, record.peer);
-    if (record.name == event_sourcing::kAggregateLoaded.id() &&
+    if (const auto loaded = event_sourcing::kAggregateLoaded.in(record);
+        loaded &&
         std::ranges::any_of(writers_, [&](const GroupSpec* group) { return contains(*group, record.node); })) {
       if (restarted_.erase(record.node) > 0) recoveries_.add(record, record.node);
-      if (record.a > longest_replay_.latest()) longest_replay_.set(record.id, record.a);
+      if (loaded->events > longest_replay_.latest()) longest_replay_.set(record.id, loaded->events);
     }
     for (Subscription& one : subscriptions_)
       if (contains(*one.group, is_of_store ? record.peer : record.node)) follow_subscription(record, one);
@@ -80,13 +84,13 @@ bool LogModel::follow(const Record& record) {
 
 void LogModel::follow_subscription(const Record& record, Subscription& subscription) {
   using namespace event_sourcing;
-  if (record.name == kSubscriptionBegan.id()) subscription.position.set(record.id, record.a);
-  if (record.name == kEventsMissed.id()) subscription.missed.change(record.id) += record.a;
-  const bool is_parked = record.name == consuming::kDeadLettered.id();
-  if (record.name != consuming::kMessageDone.id() && !is_parked) return;
-  const std::int64_t position = is_parked ? record.c : record.b;
+  if (const auto began = kSubscriptionBegan.in(record)) subscription.position.set(record.id, began->position);
+  if (const auto missed = kEventsMissed.in(record)) subscription.missed.change(record.id) += missed->events;
+  const auto parked = consuming::kDeadLettered.in(record);
+  if (!consuming::kMessageDone.is(record) && !parked) return;
+  const std::int64_t position = parked ? parked->subject : consuming::kMessageDone.of(record).number;
   subscription.position.set(record.id, std::max(subscription.position.latest(), position + 1));
-  if (is_parked) {
+  if (parked) {
     parked_.set(record.id, position);
     if (!subscription.parked.insert(position).second) subscription.parked_again.add(record.id);
     return;
@@ -106,9 +110,10 @@ bool LogModel::follow_store(const Record& record) {
     find_duplicates(update.commit, record.id);
   } else if (update.kind == CommitHistory::Update::recovered && store_.nodes.size() == 1) {
     cut_to(history_.log_length(record.node), record.id);
-  } else if (record.name == event_sourcing::kSnapshotKept.id()) {
-    snapshot_versions_[record.a].set(record.id, record.b);
-    if (const Commit* last = history_.find(record.node, record.a, record.b)) snapshots_.set(record.id, last->position);
+  } else if (const auto snapshot = event_sourcing::kSnapshotKept.in(record)) {
+    snapshot_versions_[snapshot->stream].set(record.id, snapshot->stream_version);
+    if (const Commit* last = history_.find(record.node, snapshot->stream, snapshot->stream_version))
+      snapshots_.set(record.id, last->position);
   }
   return update.kind != CommitHistory::Update::none;
 }

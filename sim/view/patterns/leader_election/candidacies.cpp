@@ -56,33 +56,36 @@ void Candidacies::readLeases() {
   granted_.resize(file_.info().nodes.size());
   ownLeases_.resize(granted_.size());
   const RecordId last = file_.last();
-  // `owner` is the member of the record that names the candidate.
-  const auto read = [&](const DomainEvent& event, NodeId Record::* owner, const auto& take) {
-    for (const run_file::Event& one : file_.events_of(RecordKind::event, event.id(), next(read_), kMostLeaseEvents))
-      if (one.record.id <= last && index(one.record.*owner) < granted_.size())
-        take(one.record, index(one.record.*owner));
+  // The candidate is the event's `owner` if it has one, and otherwise the node that recorded it.
+  const auto read = [&](const auto& event, const auto& take) {
+    for (const run_file::Event& one : file_.events_of(RecordKind::event, event.id(), next(read_), kMostLeaseEvents)) {
+      const auto fields = event.of(one.record);
+      NodeId owner = one.record.node;
+      if constexpr (requires { fields.owner; }) owner = fields.owner;
+      if (one.record.id <= last && index(owner) < granted_.size()) take(one.record, fields, index(owner));
+    }
   };
-  const auto renewal = [](const Record& record, std::int64_t left) {
-    const std::int64_t most = Instant::max().nanoseconds() - record.time.nanoseconds();
-    return LeaseRenewal{record.time, record.time + Duration::nanoseconds(std::clamp<std::int64_t>(left, 0, most)),
-                        record.id};
+  const auto renewal = [](const Record& record, Duration left) {
+    const Duration most = Duration::nanoseconds(Instant::max().nanoseconds() - record.time.nanoseconds());
+    return LeaseRenewal{record.time, record.time + std::clamp(left, Duration(), most), record.id};
   };
-  read(election::kLeaseRenewed, &Record::node, [&](const Record& record, std::size_t owner) {
-    ownLeases_[owner].renewals.push_back(renewal(record, record.a));
+  read(election::kLeaseRenewed, [&](const Record& record, const election::LeaseRenewed& renewed, std::size_t owner) {
+    ownLeases_[owner].renewals.push_back(renewal(record, renewed.expires_in));
   });
-  read(election::kLeaseExtended, &Record::peer, [&](const Record& record, std::size_t owner) {
-    granted_[owner][record.a].renewals.push_back(renewal(record, record.b));
+  read(election::kLeaseExtended, [&](const Record& record, const election::LeaseExtended& extended, std::size_t owner) {
+    granted_[owner][extended.lease].renewals.push_back(renewal(record, extended.expires_in));
   });
-  read(election::kLeaseEnded, &Record::peer, [&](const Record& record, std::size_t owner) {
-    CandidateLease& lease = granted_[owner][record.a];
+  read(election::kLeaseEnded, [&](const Record& record, const election::LeaseEnded& ended, std::size_t owner) {
+    CandidateLease& lease = granted_[owner][ended.lease];
     lease.ended = std::min(lease.ended, record.time);
-    lease.hasExpired = record.b != 0;
+    lease.hasExpired = ended.has_expired;
   });
-  read(election::kCandidateQueued, &Record::node, [&](const Record& record, std::size_t owner) {
-    CandidateLease& lease = granted_[owner][record.b];
-    lease.queued = std::min(lease.queued, record.time);
-    lease.position = record.a;
-  });
+  read(election::kCandidateQueued,
+       [&](const Record& record, const election::CandidateQueued& queued, std::size_t owner) {
+         CandidateLease& lease = granted_[owner][queued.lease];
+         lease.queued = std::min(lease.queued, record.time);
+         lease.position = queued.revision;
+       });
   read_ = last;
 }
 

@@ -254,22 +254,28 @@ void CandidateCards::add_wakeups(const GroupScene& scene) const {
 }
 
 void CandidateCards::add_writes(const GroupScene& scene) const {
-  const auto mark = [&](const Record& write, Text text) {
-    if (const GroupSpec* store = system_.group_of(write.peer)) add_to_group(scene, *store, {.label = std::move(text)});
+  const auto mark = [&](NodeId store, Text text) {
+    if (const GroupSpec* group = system_.group_of(store)) add_to_group(scene, *group, {.label = std::move(text)});
   };
-  if (const Record write = records_.latest({election::kLeaderWrote}, group_.nodes, scene.now); exists(write))
-    mark(write, {fmt::format("last write: {}, token {}", scene.name(write.node), write.a)});
+  if (const Record write = records_.latest({election::kLeaderWrote}, group_.nodes, scene.now); exists(write)) {
+    const auto wrote = election::kLeaderWrote.of(write);
+    mark(wrote.store, {fmt::format("last write: {}, token {}", scene.name(write.node), wrote.token)});
+  }
   if (const Record write = records_.latest({election::kWriteFenced}, group_.nodes, scene.now); exists(write)) {
-    mark(write, {counted(records_.count(election::kWriteFenced, group_.nodes, scene.now), "stale write") + " rejected",
-                 Ink::good});
-    scene.say_dated(Rank::steady, fmt::format("A late write of {} was rejected at {}: its token {} is below {}",
-                                              scene.name(write.node), time_text(write.time), write.a, write.c));
+    const auto fenced = election::kWriteFenced.of(write);
+    mark(fenced.store,
+         {counted(records_.count(election::kWriteFenced, group_.nodes, scene.now), "stale write") + " rejected",
+          Ink::good});
+    scene.say_dated(Rank::steady,
+                    fmt::format("A late write of {} was rejected at {}: its token {} is below {}",
+                                scene.name(write.node), time_text(write.time), fenced.token, fenced.highest_token));
   }
   if (const Overwrite stale = overwrites_.at(scene.now); stale.count > 0) {
-    mark(stale.write, {counted(stale.count, "stale write") + " accepted", Ink::refusing});
+    const auto wrote = election::kLeaderWrote.of(stale.write);
+    mark(wrote.store, {counted(stale.count, "stale write") + " accepted", Ink::refusing});
     scene.say_dated(Rank::loss,
                     fmt::format("The former leader {} overwrote newer data at {}: token {} was accepted after {}",
-                                scene.name(stale.write.node), time_text(stale.write.time), stale.write.a, stale.token));
+                                scene.name(stale.write.node), time_text(stale.write.time), wrote.token, stale.token));
   }
 }
 

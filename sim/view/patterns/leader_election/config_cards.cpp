@@ -28,10 +28,10 @@ class ConfigCards final : public GroupCards {
   void follow(const Record& record) override {
     using enum config::ConfigHistory::Change;
     const config::ConfigHistory::Change change = history_.follow(record);
-    if (change == committed) commits_[record.b].set(record.id, record);
+    if (change == committed) commits_[config::kConfigCommitted.of(record).key].set(record.id, record);
     if (change == none || !contains(group_, record.node)) return;
     instances_[record.node].set(record.id, history_.instance(record.node));
-    if (change == watching) key_ = record.b;
+    if (change == watching) key_ = config::kConfigWatched.of(record).key;
     if (change == applied) receipts_.set(record.id, record);
   }
 
@@ -40,33 +40,34 @@ class ConfigCards final : public GroupCards {
       card.parts.insert(card.parts.begin(), Part{.label = std::move(text)});
     };
     const Record commit = value_at(commits_, key_, scene.now);
-    const std::string what = commit.a == 1 && !change_.empty() ? fmt::format(" ({})", change_) : "";
-    const Text current{fmt::format("config v{}{}", commit.a, what), commit.a > 0 ? Ink::text : Ink::quiet};
+    const std::int64_t latest = config::kConfigCommitted.of(commit).config_version;
+    const std::string what = latest == 1 && !change_.empty() ? fmt::format(" ({})", change_) : "";
+    const Text current{fmt::format("config v{}{}", latest, what), latest > 0 ? Ink::text : Ink::quiet};
     std::vector<NodeId> stale, rejecting;
     for (const NodeId node : group_.nodes) {
       if (!scene.state(node).up) continue;
       const config::ConfigHistory::Instance instance = value_at(instances_, node, scene.now);
       const std::int64_t version = instance.applied;
-      if (version < commit.a) stale.push_back(node);
-      if (version < commit.a && instance.received == commit.a) rejecting.push_back(node);
+      if (version < latest) stale.push_back(node);
+      if (version < latest && instance.received == latest) rejecting.push_back(node);
       prepend(scene.card(node),
-              version < commit.a ? Text{fmt::format("stale config v{}", version), Ink::refusing} : current);
+              version < latest ? Text{fmt::format("stale config v{}", version), Ink::refusing} : current);
     }
     if (group_.nodes.size() > 1)
       prepend(scene.content.groups[group_.name],
               stale.empty() ? current : Text{fmt::format("{} with stale config", stale.size()), Ink::refusing});
-    const Text stored{fmt::format("config v{} for {}", commit.a, group_.name), Ink::text};
+    const Text stored{fmt::format("config v{} for {}", latest, group_.name), Ink::text};
     if (source_.nodes.size() > 1) prepend(scene.content.groups[source_.name], stored);
     if (!exists(commit)) return;
     prepend(scene.card(commit.node), stored);
     if (!rejecting.empty())
       scene.say(Rank::failing,
-                fmt::format("Configuration v{}{} was rejected by {}", commit.a, what, scene.names(rejecting)));
+                fmt::format("Configuration v{}{} was rejected by {}", latest, what, scene.names(rejecting)));
     else if (!stale.empty())
-      scene.say(Rank::failing, fmt::format("Configuration v{}{} has not reached {} after {}", commit.a, what,
+      scene.say(Rank::failing, fmt::format("Configuration v{}{} has not reached {} after {}", latest, what,
                                            scene.names(stale), phrase::duration(scene.frame.time - commit.time)));
-    else if (const Record last = receipts_.at(scene.now); last.a == commit.a)
-      scene.say(Rank::steady, fmt::format("Configuration v{}{} reached {} last, {} after the change", commit.a, what,
+    else if (const Record last = receipts_.at(scene.now); config::kConfigReceived.of(last).config_version == latest)
+      scene.say(Rank::steady, fmt::format("Configuration v{}{} reached {} last, {} after the change", latest, what,
                                           scene.name(last.node), phrase::duration(last.time - commit.time)));
   }
 

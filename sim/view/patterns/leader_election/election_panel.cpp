@@ -236,8 +236,9 @@ class ElectionPanel final : public PanelSource {
     for (std::size_t row = 0; row < rows_.size(); ++row) row_of[rows_[row].node] = row;
     std::set<std::pair<std::size_t, std::int64_t>> drawn;
     for (const Record& vote : model_.votes_between(axis.from(), axis.to())) {
-      if (!row_of.contains(vote.node) || !row_of.contains(vote.peer)) continue;
-      const std::size_t voter = row_of[vote.node], candidate = row_of[vote.peer];
+      const auto granted = election::kVoteGranted.of(vote);
+      if (!row_of.contains(vote.node) || !row_of.contains(granted.candidate)) continue;
+      const std::size_t voter = row_of[vote.node], candidate = row_of[granted.candidate];
       const double x = axis.x(vote.time), y = kUpper.middle();
       if (!drawn.emplace(voter, static_cast<std::int64_t>(x / axis.pixel() / 3)).second) continue;
       const auto [top, bottom] = std::minmax(voter, candidate);
@@ -245,10 +246,11 @@ class ElectionPanel final : public PanelSource {
         for (std::size_t row = top; row <= bottom; ++row)
           lanes[row].shapes.push_back(
               line_through({{x, row == top ? y : 0}, {x, row == bottom ? y : kHeight}}, {Ink::quiet}));
-      Shape& diamond = lanes[voter].shapes.emplace_back(marker_at({x, y}, Symbol::diamond, 5, {Ink::term, vote.a}));
+      Shape& diamond =
+          lanes[voter].shapes.emplace_back(marker_at({x, y}, Symbol::diamond, 5, {Ink::term, granted.term}));
       diamond.stroke = {Ink::text};
-      diamond.tip =
-          fmt::format("{} votes for {} in term {}", file_.node_name(vote.node), file_.node_name(vote.peer), vote.a);
+      diamond.tip = fmt::format("{} votes for {} in term {}", file_.node_name(vote.node),
+                                file_.node_name(granted.candidate), granted.term);
       diamond.event = vote.id;
     }
   }

@@ -21,7 +21,7 @@ RaftSet::RaftSet(const GroupScene& scene, RaftModel& model, NodeSpan nodes, cons
   foremost_ = leaders_.empty() ? std::ranges::max(nodes, {}, [&](NodeId node) { return log(node).last; }) : leaders_[0];
   if (nodes.size() == scene.group.nodes.size()) batch_ = model.batch_size(scene.file, scene.now, scene.frame.time);
   // A configuration has bits for the first 63 servers.
-  const std::int64_t bits = latest({raft::kConfigurationAdopted}, foremost_).c;
+  const std::int64_t bits = raft::kConfigurationAdopted.of(latest({raft::kConfigurationAdopted}, foremost_)).members;
   for (std::size_t i = 0; i < nodes.size(); ++i)
     if (bits == 0 || i >= 63 || (bits >> i & 1) != 0) members_.push_back(nodes[i]);
   for (const Word& role : {raft::kCandidate, raft::kPreCandidate})
@@ -43,7 +43,8 @@ bool RaftSet::is_heard_only(NodeId from, NodeId to) const {
 
 bool RaftSet::awaits_snapshot(NodeId node) const {
   const Record sent = latest({raft::kSnapshotSent}, node);
-  return exists(sent) && log(node).applied < sent.b && leads(sent.node) && scene_.reachable(sent.node, {&node, 1}) > 0;
+  return exists(sent) && log(node).applied < raft::kSnapshotSent.of(sent).index && leads(sent.node) &&
+         scene_.reachable(sent.node, {&node, 1}) > 0;
 }
 
 // All logs end in the column of the foremost one, so missing entries are empty cells.

@@ -10,7 +10,8 @@ std::int64_t RaftSet::split_votes() const {
   const RecordId until = leaders_.empty() ? scene_.now : succession_.tenure(foremost_, scene_.now).event;
   const Record failed = model_.records().latest({raft::kCampaignTimedOut}, nodes_, until);
   if (failed.id < succession_.departure(until).id) return 0;
-  return std::max<std::int64_t>(0, failed.a - model_.records().latest({raft::kBecameLeader}, nodes_, failed.id).a);
+  const Record won = model_.records().latest({raft::kBecameLeader}, nodes_, failed.id);
+  return std::max<std::int64_t>(0, raft::kCampaignTimedOut.of(failed).term - raft::kBecameLeader.of(won).term);
 }
 
 void RaftSet::add_election() const {
@@ -56,12 +57,13 @@ std::string RaftSet::tenure_text(NodeId leader) const {
   const Record ended = model_.records().latest({raft::kSteppedDown, raft::kQuorumLost, raft::kBecameLeader},
                                                tenure.predecessor, RecordId{number(tenure.event) - 1});
   const std::string name = scene_.name(leader), since = time_text(tenure.since);
-  if (is(transfer, raft::kTransferStarted) && transfer.peer == leader && transfer.a + 1 == won.a)
+  if (const auto started = raft::kTransferStarted.in(transfer);
+      started && started->server == leader && started->term + 1 == raft::kBecameLeader.of(won).term)
     return fmt::format("{} handed leadership to {} in {}, without waiting for a timeout", scene_.name(transfer.node),
                        name, phrase::duration(tenure.vacancy));
-  if (is(ended, raft::kSteppedDown))
-    return fmt::format("{} deposed the leader with a higher term; {} won the election at {}", scene_.name(ended.peer),
-                       name, since);
+  if (const auto deposed = raft::kSteppedDown.in(ended))
+    return fmt::format("{} deposed the leader with a higher term; {} won the election at {}",
+                       scene_.name(deposed->reporter), name, since);
   if (is(ended, raft::kQuorumLost))
     return fmt::format("{} stepped down without a quorum, and {} took over at {}", scene_.name(ended.node), name,
                        since);
@@ -76,8 +78,8 @@ std::string RaftSet::routine_text(NodeId leader) const {
   if (log(leader).last <= 1)
     return fmt::format(
         "{} timed out, and won once it had {} of {} votes. Its heartbeats now reset the others' timeouts", name,
-        latest({raft::kBecameLeader}, leader).b, members_.size());
-  const std::int64_t compacted = latest({raft::kSnapshotTaken}, leader).a;
+        raft::kBecameLeader.of(latest({raft::kBecameLeader}, leader)).votes, members_.size());
+  const std::int64_t compacted = raft::kSnapshotTaken.of(latest({raft::kSnapshotTaken}, leader)).index;
   for (const NodeId node : members_)
     if (log(node).last < compacted && !scene_.state(node).up)
       return fmt::format("{} has compacted entries that {} lacks into a snapshot", name, scene_.name(node));
@@ -91,7 +93,8 @@ std::vector<NodeId> RaftSet::truncated_with(const Record& change) const {
   std::vector<NodeId> servers(nodes_.begin(), nodes_.end());
   std::erase_if(servers, [&](NodeId node) {
     const Record own = latest({raft::kLogTruncated}, node);
-    return !exists(own) || own.a != change.a || overwritten(own) != overwritten(change);
+    return !exists(own) || raft::kLogTruncated.of(own).index != raft::kLogTruncated.of(change).index ||
+           overwritten(own) != overwritten(change);
   });
   return servers;
 }
@@ -99,18 +102,19 @@ std::vector<NodeId> RaftSet::truncated_with(const Record& change) const {
 // The latest change of members or repair of a log.
 void RaftSet::add_aftermath(NodeId leader) const {
   const Record change = latest({raft::kChangeCommitted, raft::kSnapshotInstalled, raft::kLogTruncated}, nodes_);
-  if (const Succession::Tenure tenure = succession_.tenure(leader, scene_.now); is(change, raft::kChangeCommitted))
+  const Succession::Tenure tenure = succession_.tenure(leader, scene_.now);
+  if (const auto committed = raft::kChangeCommitted.in(change))
     scene_.say_dated(Rank::steady,
-                     fmt::format("{} {} at {}{}", scene_.name(change.peer),
-                                 is_member(change.peer) ? "joined" : "was removed", time_text(change.time),
-                                 change.peer == tenure.predecessor && change.id < tenure.event
+                     fmt::format("{} {} at {}{}", scene_.name(committed->server),
+                                 is_member(committed->server) ? "joined" : "was removed", time_text(change.time),
+                                 committed->server == tenure.predecessor && change.id < tenure.event
                                      ? fmt::format(" while it led, and {} took over. Old and new majorities overlap",
                                                    scene_.name(leader))
                                      : ". Members change one at a time, so old and new majorities overlap"));
-  if (change.id < succession_.tenure(leader, scene_.now).event) return;
-  if (is(change, raft::kSnapshotInstalled))
+  if (change.id < tenure.event) return;
+  if (const auto installed = raft::kSnapshotInstalled.in(change))
     scene_.say(Rank::steady, fmt::format("{} recovered {} from a snapshot, because the leader had compacted its log",
-                                         scene_.name(change.node), entries_text(change.a)));
+                                         scene_.name(change.node), entries_text(installed->index)));
   if (is(change, raft::kLogTruncated) && overwritten(change) > kGapCells)
     scene_.say(Rank::steady, fmt::format("{} discarded {} that never reached a majority",
                                          scene_.names(truncated_with(change)), entries_text(overwritten(change))));
@@ -153,8 +157,8 @@ void RaftSet::add_conditions(bool is_main, NodeSpan stalled) const {
           fmt::format("{} receives a snapshot, because the entries that it lacks are compacted", scene_.name(node)));
   if (const Record transfer = latest({raft::kTransferStarted, raft::kTransferAborted, raft::kBecameLeader}, foremost_);
       is(transfer, raft::kTransferStarted))
-    scene_.say(Rank::transition,
-               fmt::format("{} hands leadership to {}", scene_.name(foremost_), scene_.name(transfer.peer)));
+    scene_.say(Rank::transition, fmt::format("{} hands leadership to {}", scene_.name(foremost_),
+                                             scene_.name(raft::kTransferStarted.of(transfer).server)));
   if (leaders_.size() > 1 && !scene_.is_running(leaders_.back()))
     scene_.say(Rank::transition, fmt::format("{} has taken over, but the paused {} still believes that it leads",
                                              scene_.name(foremost_), scene_.name(leaders_.back())));

@@ -15,7 +15,8 @@ bool grants_vote(const run_file::Event& event, const Record& campaign) {
                                                                          : message_type<raft::RequestVoteReply>;
   if (event.record.name != reply.name.id()) return false;
   const Description description = event.description();
-  return description.value_of("granted") == "yes" && description.value_of("term") == std::to_string(campaign.a);
+  return description.value_of("granted") == "yes" &&
+         description.value_of("term") == std::to_string(campaign.as<raft::InTerm>().term);
 }
 
 }  // namespace
@@ -29,32 +30,37 @@ std::vector<Name> RaftModel::events() {
 }
 
 void RaftModel::follow(const Record& record) {
-  const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
   const auto changed = [&]() -> Log& { return logs_[record.node].change(record.id); };
-  if (record.kind == RecordKind::restarted && record.a == 0) changed() = {};
+  if (record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk) changed() = {};
   if (record.kind != RecordKind::event) return;
-  if (is(raft::kEntryAppended) || is(raft::kEntryRecalled)) return append(changed(), record.a, record.b);
-  if (is(raft::kEntryApplied)) {
-    changed().applied = record.a;
+  if (raft::kEntryAppended.is(record) || raft::kEntryRecalled.is(record)) {
+    const auto entry = record.as<raft::LoggedEntry>();
+    return append(changed(), entry.index, entry.term);
+  }
+  if (const auto applied = raft::kEntryApplied.in(record)) {
+    changed().applied = applied->index;
     return;
   }
-  records_.add(record, is(raft::kSnapshotSent) || is(raft::kChangeCommitted) ? record.peer : record.node);
-  if (is(raft::kVoteGranted)) {
+  NodeId subject = record.node;
+  if (const auto sent = raft::kSnapshotSent.in(record)) subject = sent->follower;
+  if (const auto committed = raft::kChangeCommitted.in(record)) subject = committed->server;
+  records_.add(record, subject);
+  if (raft::kVoteGranted.is(record)) {
     votes_.push_back(record);
-  } else if (is(raft::kLogTruncated)) {
-    changed().last = record.a;
-  } else if (is(raft::kLogRecalled)) {
+  } else if (const auto truncated = raft::kLogTruncated.in(record)) {
+    changed().last = truncated->index;
+  } else if (const auto kept = raft::kLogRecalled.in(record)) {
     Log& recalled = changed();
-    recalled.last = record.a;
-    recalled.applied = record.b;
-  } else if (is(raft::kSnapshotInstalled)) {
+    recalled.last = kept->last_index;
+    recalled.applied = kept->snapshot_index;
+  } else if (const auto snapshot = raft::kSnapshotInstalled.in(record)) {
     // Section 7: only a log that agrees with the snapshot keeps its later entries.
     Log& replaced = changed();
-    if (term_of(replaced, record.a) != record.b) {
+    if (term_of(replaced, snapshot->index) != snapshot->term) {
       replaced = {};
-      append(replaced, record.a, record.b);
+      append(replaced, snapshot->index, snapshot->term);
     }
-    replaced.applied = record.a;
+    replaced.applied = snapshot->index;
   }
 }
 
@@ -89,9 +95,11 @@ std::int64_t RaftModel::votes_held(const run_file::RunFile& file, const Record& 
   if (const RecordId end{std::min(number(now), number(campaign.id) + kCampaignEventsMax)}; end > ballots.read) {
     for (const run_file::Event& event : file.events(next(ballots.read), number(end) - number(ballots.read))) {
       // A candidate's own vote counts once it is durable; its own pre-vote counts at once.
-      const bool is_own = event.record.name == raft::kVoteGranted.id() && event.record.node == campaign.node &&
-                          event.record.peer == campaign.node;
-      if (is_own || grants_vote(event, campaign)) ballots.arrived.try_emplace(event.record.peer, event.record.id);
+      const auto vote = raft::kVoteGranted.in(event.record);
+      if (vote && event.record.node == campaign.node && vote->candidate == campaign.node)
+        ballots.arrived.try_emplace(campaign.node, event.record.id);
+      else if (grants_vote(event, campaign))
+        ballots.arrived.try_emplace(event.record.as<records::Delivered>().sender, event.record.id);
     }
     ballots.read = end;
   }

@@ -52,7 +52,8 @@ class RaftSet {
     return fmt::format("hears only {} of {} servers", scene_.reachable(node, members_), members_.size());
   }
   std::int64_t overwritten(const Record& truncated) const {
-    return model_.log(truncated.node, RecordId{number(truncated.id) - 1}).last - truncated.a;
+    const RaftModel::Log before = model_.log(truncated.node, RecordId{number(truncated.id) - 1});
+    return before.last - raft::kLogTruncated.of(truncated).index;
   }
   bool has_working_leader() const {
     return leads(foremost_) && scene_.is_running(foremost_) && !lacks_quorum(foremost_);

@@ -127,8 +127,8 @@ struct BrokerCards {
     std::int64_t lacked = 0, truncated = 0, deleted = 0;
     for (const NodeId node : nodes) {
       lacked += model.lacked(node, now);
-      for (const Record& cut : model.recorded().until(pubsub::kLogCut, node, now))
-        if (slot.has(static_cast<std::int32_t>(cut.a))) truncated += cut.b;
+      for (const Record& record : model.recorded().until(pubsub::kLogCut, node, now))
+        if (const auto cut = pubsub::kLogCut.of(record); slot.has(cut.partition)) truncated += cut.records;
     }
     for (const std::int32_t partition : led) deleted += extent_of(partition).begin;
     Parts parts;
@@ -282,7 +282,7 @@ struct BrokerCards {
     if (out.is_recent(takeover))
       out.say(recent > 1 ? Rank::failing : Rank::transition, group,
               fmt::format("{} disconnected {}, because another connection uses the same client ID", group.name,
-                          out.name(takeover->peer)));
+                          out.name(pubsub::kTakenOver.of(*takeover).client)));
   }
 
   // What a watcher has last heard about the clients that announce their status.

@@ -57,7 +57,8 @@ struct ConsumerCards {
   const Record* poison(Nodes nodes) const {
     const Record *failure = latest(consuming::kWorkFailed, nodes),
                  *letter = latest(consuming::kDeadLettered, group.nodes);
-    if (!out.is_recent(failure) || failure->b < 3 || (letter != nullptr && letter->id > failure->id)) return nullptr;
+    if (!out.is_recent(failure) || consuming::kWorkFailed.of(*failure).attempts < 3) return nullptr;
+    if (letter != nullptr && letter->id > failure->id) return nullptr;
     const bool has_gone_on = subscription.counts({&failure->node, 1}, now).processed >
                              subscription.counts({&failure->node, 1}, failure->id).processed;
     return has_offsets && has_gone_on ? nullptr : failure;
@@ -132,7 +133,9 @@ struct ConsumerCards {
     if (has_offsets) parts = partition_parts(nodes, card);
     if (model.protocol() == TopicModel::Protocol::acknowledgements) parts.push_back(lease_part(nodes));
     if (const Record* failure = poison(nodes))
-      parts.push_back({.label = {fmt::format("a message failed at attempt {}", failure->b), Ink::refusing}});
+      parts.push_back(
+          {.label = {fmt::format("a message failed at attempt {}", consuming::kWorkFailed.of(*failure).attempts),
+                     Ink::refusing}});
     // A loss belongs to the group, so an open group shows it once.
     if (const std::int64_t lost = subscription.lost(now); nodes[0] == group.nodes[0])
       parts.push_back(lost_part(
@@ -164,7 +167,8 @@ struct ConsumerCards {
       return subscription.counts(group.nodes, call_cards::first_crash(out.run, crashed, now)).repeated == 0;
     };
     if (count(pubsub::kSought, group.nodes) > 0) return ", after a seek to an earlier time";
-    if (const Record* reset = latest(pubsub::kOffsetReset, group.nodes); reset != nullptr && reset->b == 0)
+    if (const Record* reset = latest(pubsub::kOffsetReset, group.nodes);
+        reset != nullptr && !pubsub::kOffsetReset.of(*reset).is_latest)
       return ", after its committed offsets expired";
     if (const SystemGraph::Groups senders = out.run.system.publishers_to(model.broker(), model.topic());
         2 * counts.reread < counts.repeated)
@@ -189,7 +193,8 @@ struct ConsumerCards {
     }
     if (has_crashed) return ", because a crash came before the acknowledgement";
     const Record* requeued = latest(pubsub::kMessageRequeued, group.nodes);
-    if (requeued == nullptr || requeued->b != 1 || group.kind->name != "subscriber") return "";
+    if (requeued == nullptr || group.kind->name != "subscriber") return "";
+    if (pubsub::kMessageRequeued.of(*requeued).reason != pubsub::TakeBack::lease_ended) return "";
     const Duration deadline = group.values.duration("ack_deadline");
     const bool has_queued = group.values.word("delivery") == "push" &&
                             4 * group.values.distribution("service_time").mean() < deadline.seconds();
@@ -203,7 +208,8 @@ struct ConsumerCards {
       out.say(Rank::loss, group,
               fmt::format("{} has lost {}, because the backlog expires after {}", group.name, lost_text(),
                           phrase::duration(group.values.duration("retention"))));
-    else if (const Record* reset = latest(pubsub::kOffsetReset, group.nodes); lost > 0 && reset && reset->b == 1)
+    else if (const Record* reset = latest(pubsub::kOffsetReset, group.nodes);
+             lost > 0 && reset && pubsub::kOffsetReset.of(*reset).is_latest)
       out.say(Rank::loss, group,
               fmt::format("{} has lost {}, after its committed offsets expired", group.name, lost_text()));
     else if (lost > 0)
@@ -259,8 +265,7 @@ struct ConsumerCards {
     std::vector<Record> crashes;  // since the group was formed
     for (const NodeId node : group.nodes)
       for (const auto& [crash, details] : out.run.file.latest_of(RecordKind::crashed, kNoName, node, now, 1))
-        if (formed != nullptr && crash.id > formed->id &&
-            static_cast<life_cycle::End>(crash.c) != life_cycle::End::stop)
+        if (formed != nullptr && crash.id > formed->id && crash.as<records::Crashed>().end != life_cycle::End::stop)
           crashes.push_back(crash);
     for (const Record& crash : crashes)
       if (out.frame.time - crash.time < session - group.values.duration("heartbeat"))
@@ -336,7 +341,7 @@ struct ConsumerCards {
         rebalance != nullptr && again > 0 && group.nodes.size() > 1)
       out.say(Rank::steady, group,
               fmt::format("{} has been through {}, and the last took {}", group.name, counted(again, "rebalance"),
-                          phrase::duration(Duration::nanoseconds(rebalance->c))));
+                          phrase::duration(pubsub::kRebalanceEnded.of(*rebalance).duration)));
   }
 };
 

@@ -19,7 +19,7 @@ using namespace pubsub;
 
 namespace {
 
-// Events that are about one message, with its operation in `a`.
+// Events that are about one message. records::OfOperation reads their operation too.
 constexpr Name kAboutMessages[] = {
     kMessageStored,   consuming::kMessageBegun, consuming::kMessageDone,      kResultPublished, kMessageDelivered,
     kMessageRequeued, kAcknowledged, consuming::kDeadLettered,     kExpired,         consuming::kWorkFailed,
@@ -37,12 +37,12 @@ class WayTracer {
   void follow(const Record& record) {
     if (record.kind == RecordKind::crashed) return onCrash(record);
     if (record.kind == RecordKind::restarted) return void(down_.erase(record.node));
-    if (record.a == operation_ && messageOf(record)) {
+    if (const auto operation = messageOf(record); operation == operation_) {
       if (record.kind != RecordKind::event) return onPublishing(record);
       onBroker(record);
       onWork(record);
-    } else if (messageOf(record)) {
-      onOtherMessage(record);
+    } else if (operation) {
+      onOtherMessage(record, *operation);
     } else if (record.kind == RecordKind::event) {
       for (Copy& copy : copies_) onLog(record, copy);
     }
@@ -104,25 +104,26 @@ class WayTracer {
   }
 
   // Later messages of the same publisher and key may overtake this one.
-  void onOtherMessage(const Record& record) {
-    if (record.kind == RecordKind::invoked && std::pair(record.node, record.b) == source_) later_[record.a] = 0;
-    const auto later = later_.find(record.a);
+  void onOtherMessage(const Record& record, std::int64_t operation) {
+    if (record.kind == RecordKind::invoked && std::pair(record.node, record.as<records::Invoked>().key) == source_)
+      later_[operation] = 0;
+    const auto later = later_.find(operation);
     if (later == later_.end() || record.kind != RecordKind::event) return;
-    if (record.name == consuming::kMessageBegun.id()) later->second = partition_in(record.b);
+    if (const auto begun = consuming::kMessageBegun.in(record)) later->second = LogPlace::of(begun->number).partition;
     if (!isDone(record)) return;
     const std::string where = copies_.empty() ? "" : fmt::format(", from partition {}", later->second);
     overtaken_.try_emplace(groupOf(record.node),
                            Leg{record.time, record.time, record.id, record.node, Standing::refusing,
-                               fmt::format("processes later message {} with the same key first{}", record.a, where)});
+                               fmt::format("processes later message {} with the same key first{}", operation, where)});
   }
 
   void onPublishing(const Record& record) {
-    if (record.kind == RecordKind::invoked) source_.emplace(record.node, record.b);
+    if (record.kind == RecordKind::invoked) source_.emplace(record.node, record.as<records::Invoked>().key);
     if (record.kind == RecordKind::invoked)
       legs_.push_back(
           {record.time, Instant::max(), record.id, record.node, Standing::undecided,
            fmt::format("{} with key {}", record.name == kPublish.id() ? "publishes the message" : "sends the request",
-                       record.b)});
+                       record.as<records::Invoked>().key)});
     else if (legs_.empty())
       return;
     else if (record.kind == RecordKind::ok)
@@ -132,30 +133,29 @@ class WayTracer {
   }
 
   void onBroker(const Record& record) {
-    const NameId name = record.name;
-    if (name == kMessageStored.id()) return onStored(record);
-    if (name == client::kRetried.id())
-      return step(record, Standing::undecided, fmt::format("retries: attempt {}", record.b));
-    if (name == consuming::kDeadLettered.id()) {
+    if (kMessageStored.is(record)) return onStored(record);
+    if (const auto retried = client::kRetried.in(record))
+      return step(record, Standing::undecided, fmt::format("retries: attempt {}", retried->attempt));
+    if (consuming::kDeadLettered.is(record)) {
       done_.insert(groupOf(record.node));
       return step(record, Standing::refusing, "dead-letters the message");
     }
-    if (name == kExpired.id())
+    if (const auto expired = kExpired.in(record))
       return step(record, Standing::refusing,
-                  fmt::format("drops the message: retention expired for {}", groupOf(record.peer)));
-    if (name == kNotQueued.id())
+                  fmt::format("drops the message: retention expired for {}", groupOf(expired->subscriber)));
+    if (const auto dropped = kNotQueued.in(record))
       return step(record, Standing::refusing,
-                  fmt::format("drops the message: the queue for {} is full", nameOf(record.peer)));
-    if (name == kMessageDelivered.id()) {
-      attempt(record, record.peer, Attempt::Stage::sent, "delivered").isAwaited = true;
-    } else if (name == kMessageForwarded.id()) {
-      if (Attempt* former = oldest(record.peer, Attempt::Stage::sent))
+                  fmt::format("drops the message: the queue for {} is full", nameOf(dropped->subscriber)));
+    if (const auto delivered = kMessageDelivered.in(record)) {
+      attempt(record, delivered->subscriber, Attempt::Stage::sent, "delivered").isAwaited = true;
+    } else if (const auto sent = kMessageForwarded.in(record)) {
+      if (Attempt* former = oldest(sent->subscriber, Attempt::Stage::sent))
         finish(*former, record, Standing::refusing, "no response");
-      Attempt& made = attempt(record, record.peer, Attempt::Stage::sent,
-                              fmt::format("sent{} with QoS {}", record.c == 1 ? " again" : "", record.b));
+      Attempt& made = attempt(record, sent->subscriber, Attempt::Stage::sent,
+                              fmt::format("sent{} with QoS {}", sent->is_duplicate ? " again" : "", sent->qos));
       // Nobody waits for an answer to QoS 0, and a client knows a repetition of QoS 2.
-      if (record.b == 0 || (record.b == 2 && record.c == 1)) legs_[made.leg].to = record.time;
-    } else if (name == kAcknowledged.id() || name == kMessageRequeued.id()) {
+      if (sent->qos == 0 || (sent->qos == 2 && sent->is_duplicate)) legs_[made.leg].to = record.time;
+    } else if (kAcknowledged.is(record) || kMessageRequeued.is(record)) {
       onHandling(record);
     }
   }
@@ -163,14 +163,16 @@ class WayTracer {
   void onStored(const Record& record) {
     if (info_.nodes.at(index(record.node)).kind != "broker")
       return step(record, Standing::serving, "stores the message");
-    copies_.push_back({groupOf(record.node), record.peer, partition_in(record.b), offset_in(record.b)});
+    const MessageStored stored = kMessageStored.of(record);
+    copies_.push_back({groupOf(record.node), stored.producer, stored.place.partition, stored.place.offset});
     step(record, Standing::serving,
-         fmt::format("appends to partition {} at offset {}", partition_in(record.b), offset_in(record.b)));
+         fmt::format("appends to partition {} at offset {}", stored.place.partition, stored.place.offset));
   }
 
   void onHandling(const Record& record) {
-    static constexpr const char* kTakeBacks[] = {"nacked", "ack deadline expired", "connection failed"};
-    std::vector<Attempt>& all = attempts_[record.peer];
+    static constexpr const char* kTakeBacks[] = {"nacked", "ack deadline expired", "connection failed",
+                                                 "no instance is ready"};
+    std::vector<Attempt>& all = attempts_[record.as<TopicMessage>().subscriber];
     if (all.empty()) return;
     // An acknowledgement is of work that was done, also where that attempt had run out.
     const auto done =
@@ -178,7 +180,8 @@ class WayTracer {
     if (record.name == kAcknowledged.id())
       end((done == all.rend() ? all.back() : *done).leg, record, Standing::serving, "acknowledged");
     else
-      end(all.back().leg, record, Standing::refusing, kTakeBacks[record.b]);
+      end(all.back().leg, record, Standing::refusing,
+          kTakeBacks[static_cast<std::size_t>(kMessageRequeued.of(record).reason)]);
     all.back().isAwaited = false;
   }
 
@@ -211,43 +214,46 @@ class WayTracer {
   }
 
   void onCrash(const Record& record) {
+    const bool isCrash = record.as<records::Crashed>().end == life_cycle::End::crash;
     down_.insert(record.node);
     for (Attempt& one : attempts_[record.node])
       if (one.stage != Attempt::Stage::over || one.isAwaited)
-        finish(one, record, Standing::refusing, record.c == 0 ? "the node crashed" : "the process ended");
+        finish(one, record, Standing::refusing, isCrash ? "the node crashed" : "the process ended");
   }
 
   // Of Kafka: what happens to the partition around the message.
   void onLog(const Record& record, Copy& copy) {
-    const NameId name = record.name;
     if (copy.isGone) return;
-    if (name == kPartitionTaken.id() && groupOf(record.peer) == copy.topic && record.a == copy.partition)
+    if (const auto taken = kPartitionTaken.in(record);
+        taken && groupOf(taken->coordinator) == copy.topic && taken->partition == copy.partition)
       return onTaken(record, copy);
     if (groupOf(record.node) != copy.topic) return;
-    if (name == kOffsetCommitted.id()) {
-      const std::string& group = groupOf(record.peer);
-      if (partition_in(record.b) == copy.partition && offset_in(record.b) > copy.offset &&
+    if (const auto commit = kOffsetCommitted.in(record)) {
+      const std::string& group = groupOf(commit->member);
+      if (commit->place.partition == copy.partition && commit->place.offset > copy.offset &&
           copy.committed.insert(group).second)
         step(record, done_.contains(group) ? Standing::serving : Standing::undecided,
-             fmt::format("commits {}'s offset{}", nameOf(record.peer),
+             fmt::format("commits {}'s offset{}", nameOf(commit->member),
                          done_.contains(group) ? "" : " before the message is processed"));
-    } else if (record.a != copy.partition) {
+    } else if (record.as<OfPartition>().partition != copy.partition) {
       return;
-    } else if (name == kPartitionLed.id() && record.c <= copy.offset) {
+    } else if (const auto led = kPartitionLed.in(record); led && led->log_end <= copy.offset) {
       copy.isGone = true;
       step(record, Standing::refusing, "becomes partition leader without the message");
-    } else if (name == kMessagesDeleted.id() && record.c > copy.offset) {
+    } else if (const auto deleted = kMessagesDeleted.in(record); deleted && deleted->log_start > copy.offset) {
       copy.isGone = true;
       step(record, done_.empty() ? Standing::refusing : Standing::serving, "deletes the message: retention expired");
-    } else if (name == kTransactionMarked.id() && record.peer == copy.producer && !std::exchange(copy.isMarked, true)) {
-      step(record, record.c == 1 ? Standing::serving : Standing::refusing,
-           record.c == 1 ? "marks the transaction as committed" : "marks the transaction as aborted");
+    } else if (const auto marked = kTransactionMarked.in(record);
+               marked && marked->producer == copy.producer && !std::exchange(copy.isMarked, true)) {
+      step(record, marked->is_committed ? Standing::serving : Standing::refusing,
+           marked->is_committed ? "marks the transaction as committed" : "marks the transaction as aborted");
     }
   }
 
   void onTaken(const Record& record, Copy& copy) {
     const std::string& group = groupOf(record.node);
-    const bool isBehind = record.c < 0 || record.c > copy.offset;
+    const std::int64_t offset = kPartitionTaken.of(record).offset;
+    const bool isBehind = offset < 0 || offset > copy.offset;
     if (isBehind && !done_.contains(group) && copy.passed.insert(group).second)
       step(record, Standing::refusing, "takes over the partition and skips the message");
     if (!isBehind && done_.contains(group))
@@ -274,7 +280,8 @@ std::optional<std::int64_t> messageOf(const Record& record) {
                            record.kind == RecordKind::failed || record.kind == RecordKind::info;
   const bool isAboutOne = record.kind == RecordKind::event &&
                           std::ranges::any_of(kAboutMessages, [&](Name name) { return name.id() == record.name; });
-  return (isOperation || isAboutOne) && record.a != 0 ? std::optional(record.a) : std::nullopt;
+  const std::int64_t operation = record.as<records::OfOperation>().operation;
+  return (isOperation || isAboutOne) && operation != 0 ? std::optional(operation) : std::nullopt;
 }
 
 std::vector<Leg> wayOf(std::int64_t operation, std::span<const Record> records, const RunInfo& info) {

@@ -47,10 +47,12 @@ bool SubscriptionModel::follow(const Record& record) {
   if (!contains(group_, record.node) && !contains(group_, record.peer)) return false;
   follow_rebalance(record);
   const auto is = [&](Name name) { return record.name == name.id(); };
-  const bool is_retry = ((is(pubsub::kMessageDelivered) || is(consuming::kWorkFailed)) && record.b > 1) ||
-                        (is(pubsub::kMessageForwarded) && record.c == 1);
-  if ((is_retry || is(consuming::kDeadLettered)) && view::messageOf(record))
-    problems_.push_back({is_retry ? retried : dead_lettered, record.a, record.time});
+  const bool is_retry = (is(pubsub::kMessageDelivered) && pubsub::kMessageDelivered.of(record).attempt > 1) ||
+                        (is(consuming::kWorkFailed) && consuming::kWorkFailed.of(record).attempts > 1) ||
+                        (is(pubsub::kMessageForwarded) && pubsub::kMessageForwarded.of(record).is_duplicate);
+  if (is_retry || is(consuming::kDeadLettered))
+    if (const auto operation = view::messageOf(record))
+      problems_.push_back({is_retry ? retried : dead_lettered, *operation, record.time});
   if (is_counted_ && is(consuming::kDeadLettered) && group_.linked(LinkType::dead_letters) == nullptr) {
     account_.update_losses();
     lost_.set(record.id, static_cast<std::int64_t>(account_.lost_count()));

@@ -176,7 +176,7 @@ void TopicDiagram::draw_strip(Canvas& canvas, const Box& strip, std::size_t read
     return strip.x + kCellPitch * static_cast<double>(std::clamp<std::int64_t>(offset - first, 0, kCells));
   };
   for (std::int64_t offset = first; offset < first + kCells; ++offset) {
-    const Fate fate = value_at(one.fates, pubsub::place_of(partition, offset), now);
+    const Fate fate = value_at(one.fates, LogPlace{partition, offset}.number(), now);
     if (fate == Fate::pending || (has_offsets_ && offset >= position.next)) continue;
     canvas.cell({x_of(offset), y - height / 2, kCellPitch - 2, height},
                 fate == Fate::processed  ? colour_of_reader(reader)
@@ -242,8 +242,8 @@ void TopicDiagram::draw_dead_letters(Canvas& canvas, const Box& box, RecordId no
   for (const auto& [event, letter] : model_.dead_letters().last(kShown, now)) {
     Shape& shape = canvas.cell({x, box.y + 5, kCellPitch - 2, box.height - 10}, {Ink::refusing}, {}, "×");
     shape.event = event;
-    shape.tip = fmt::format("Offset {} of partition {}, which {} could not process", pubsub::offset_in(letter.place),
-                            pubsub::partition_in(letter.place), model_.readers()[letter.reader].name);
+    shape.tip = fmt::format("Offset {} of partition {}, which {} could not process", letter.place.offset,
+                            letter.place.partition, model_.readers()[letter.reader].name);
     if (letter.reader < shown_readers()) senders.insert(letter.reader);
     x += kCellPitch;
   }

@@ -16,10 +16,6 @@
 
 namespace orrery::picture::diagrams {
 
-using pubsub::offset_in;
-using pubsub::partition_in;
-using pubsub::place_of;
-
 namespace {
 
 std::span<const Name> topic_incidents() {
@@ -112,16 +108,18 @@ TopicModel::Reader* TopicModel::reader_of(NodeId node) {
   return found == reader_by_node_.end() ? nullptr : &readers_[found->second];
 }
 
-std::optional<std::int64_t> TopicModel::own_place(std::int64_t partition, std::int64_t offset) const {
-  if (partition < 0 || partition > pubsub::kPartitionsMax || offset < 0 ||
-      !slot_.has(static_cast<std::int32_t>(partition)))
-    return std::nullopt;
-  return place_of(static_cast<std::int32_t>(partition) / slot_.count, offset);
+std::optional<LogPlace> TopicModel::own_place(LogPlace place) const {
+  const auto [partition, offset] = place;
+  if (partition < 0 || partition > LogPlace::kPartitionsMax || offset < 0 || !slot_.has(partition)) return std::nullopt;
+  return LogPlace{partition / slot_.count, offset};
 }
 
 bool TopicModel::follow(const Record& record) {
   if (record.node == kNoNode) return false;
-  if (record.kind == RecordKind::invoked) keys_[record.a] = record.b;
+  if (record.kind == RecordKind::invoked) {
+    const auto invoked = record.as<records::Invoked>();
+    keys_[invoked.operation] = invoked.key;
+  }
   // What survives a crash is unknown.
   if (record.kind == RecordKind::restarted) stranded_[record.node].set(record.id, 0);
   if (record.kind == RecordKind::crashed) in_progress_.erase(record.node);
@@ -151,7 +149,7 @@ bool TopicModel::follow_event(const Record& record) {
   }
   if (actor != nullptr) return follow_reader(record, *actor);
   if (leaders_.is_outdated(record)) {
-    if (record.name == pubsub::kMessageStored.id() && slot_.has(partition_in(record.b)))
+    if (const auto stored = pubsub::kMessageStored.in(record); stored && slot_.has(stored->place.partition))
       ++stranded_[record.node].change(record.id);
     return false;
   }
@@ -161,40 +159,43 @@ bool TopicModel::follow_event(const Record& record) {
 }
 
 bool TopicModel::follow_log(const Record& record) {
-  if (record.name == pubsub::kMessageReceived.id()) received_ = record;
-  if (record.name == pubsub::kMessageStored.id()) {
-    const std::optional<Record> received = std::exchange(received_, std::nullopt);
-    const std::optional<std::int64_t> place = own_place(partition_in(record.b), offset_in(record.b));
+  if (const auto received = pubsub::kMessageReceived.in(record)) received_ = received;
+  if (const auto stored = pubsub::kMessageStored.in(record)) {
+    const auto received = std::exchange(received_, std::nullopt);
+    const std::optional<LogPlace> place = own_place(stored->place);
     if (!place) return false;
-    partitions_[partition_in(*place)].change(record.id).end = offset_in(*place) + 1;
-    published_.set(record.id, record.a);
-    stored_.insert(*place);
-    places_by_key_[received ? received->c : keys_[record.a]].push_back(*place);
-    if (received && !message_ids_.insert(received->b).second) duplicates_.insert(*place);
-    if (protocol_ == Protocol::sessions) place_by_operation_[record.a] = *place;
+    partitions_[place->partition].change(record.id).end = place->offset + 1;
+    published_.set(record.id, stored->operation);
+    stored_.insert(place->number());
+    places_by_key_[received ? received->key : keys_[stored->operation]].push_back(place->number());
+    if (received && !message_ids_.insert(received->message_id).second) duplicates_.insert(place->number());
+    if (protocol_ == Protocol::sessions) place_by_operation_[stored->operation] = *place;
     return true;
   }
-  const auto place = record.name == pubsub::kMessagesDeleted.id() ? own_place(record.a, record.c) : std::nullopt;
-  if (place) partitions_[partition_in(*place)].change(record.id).begin = record.c;
+  const auto deleted = pubsub::kMessagesDeleted.in(record);
+  const auto place = deleted ? own_place({deleted->partition, deleted->log_start}) : std::nullopt;
+  if (place) partitions_[place->partition].change(record.id).begin = place->offset;
   return place.has_value();
 }
 
 bool TopicModel::follow_replicas(const Record& record) {
-  if (const auto place = record.name == pubsub::kCommittedTo.id() ? own_place(record.a, 0) : std::nullopt)
-    partitions_[partition_in(*place)].change(record.id).watermark = record.b;
-  const bool is_led = record.name == pubsub::kPartitionLed.id();
-  const auto place = is_led || record.name == pubsub::kInSyncChanged.id() ? own_place(record.a, 0) : std::nullopt;
+  if (const auto committed = pubsub::kCommittedTo.in(record))
+    if (const auto place = own_place({committed->partition, 0}))
+      partitions_[place->partition].change(record.id).watermark = committed->high_watermark;
+  const auto led = pubsub::kPartitionLed.in(record);
+  const auto changed = pubsub::kInSyncChanged.in(record);
+  const auto place = led || changed ? own_place({led ? led->partition : changed->partition, 0}) : std::nullopt;
   if (!place) return false;
-  Extent& extent = partitions_[partition_in(*place)].change(record.id);
-  if (is_led) {
-    if (record.c < extent.end) lacked_[record.node].change(record.id) += extent.end - record.c;
-    if (record.c < extent.end && extent.leader != record.node)
-      stranded_[extent.leader].change(record.id) += extent.end - record.c;
-    extent.end = record.c;
+  Extent& extent = partitions_[place->partition].change(record.id);
+  if (led) {
+    if (led->log_end < extent.end) lacked_[record.node].change(record.id) += extent.end - led->log_end;
+    if (led->log_end < extent.end && extent.leader != record.node)
+      stranded_[extent.leader].change(record.id) += extent.end - led->log_end;
+    extent.end = led->log_end;
     extent.leader = record.node;
     extent.elected = record.time;
   } else {
-    extent.in_sync = record.b;
+    extent.in_sync = changed->replicas;
     extent.in_sync_since = record.time;
   }
   return true;
@@ -210,20 +211,22 @@ void TopicModel::lease(Reader& reader, std::int64_t offset, NodeId holder, Recor
 bool TopicModel::follow_broker(const Record& record, Reader& reader) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
   if (is(pubsub::kMessageDelivered) || is(pubsub::kMessageRequeued)) {
-    lease(reader, record.c, is(pubsub::kMessageDelivered) ? record.peer : kNoNode, record.id);
-  } else if (is(pubsub::kOffsetCommitted)) {
-    if (const auto place = own_place(partition_in(record.b), offset_in(record.b))) {
-      reader.positions[partition_in(*place)].change(record.id).committed = offset_in(*place);
-      std::set<std::int64_t>& begun = unfinished_[{&reader, partition_in(*place)}];
-      begun.erase(begun.begin(), begun.lower_bound(*place));
-      count_unfinished(reader, partition_in(*place), record.id);
+    const auto message = record.as<pubsub::TopicMessage>();
+    lease(reader, message.offset, is(pubsub::kMessageDelivered) ? message.subscriber : kNoNode, record.id);
+  } else if (const auto commit = pubsub::kOffsetCommitted.in(record)) {
+    if (const auto place = own_place(commit->place)) {
+      reader.positions[place->partition].change(record.id).committed = place->offset;
+      std::set<std::int64_t>& begun = unfinished_[{&reader, place->partition}];
+      begun.erase(begun.begin(), begun.lower_bound(place->number()));
+      count_unfinished(reader, place->partition, record.id);
     }
-  } else if (is(pubsub::kSubscriptionCreated)) {
-    reader.positions[0].set(record.id, {.next = record.a, .has_started = true});
+  } else if (const auto created = pubsub::kSubscriptionCreated.in(record)) {
+    reader.positions[0].set(record.id, {.next = created->offset, .has_started = true});
   } else if (is(pubsub::kAcknowledged) || is(consuming::kDeadLettered) || is(pubsub::kExpired) ||
              is(pubsub::kMessageFiltered)) {
-    lease(reader, record.c, kNoNode, record.id);
-    settle(reader, place_of(0, record.c),
+    const std::int64_t offset = record.as<pubsub::TopicMessage>().offset;
+    lease(reader, offset, kNoNode, record.id);
+    settle(reader, {0, offset},
            is(pubsub::kAcknowledged)      ? Fate::processed
            : is(consuming::kDeadLettered) ? Fate::dead_lettered
            : is(pubsub::kExpired)         ? Fate::skipped
@@ -231,12 +234,15 @@ bool TopicModel::follow_broker(const Record& record, Reader& reader) {
            record.id);
   } else if (is(pubsub::kSought)) {
     seek(reader, record);
-  } else if (is(pubsub::kClientConnected) && record.a == 0) {
+  } else if (const auto connected = pubsub::kClientConnected.in(record); connected && !connected->has_session) {
     for (const auto& [place, client] : std::map(reader.session))
-      if (client == record.peer) settle(reader, place, Fate::skipped, record.id);
-  } else if (const auto message = place_by_operation_.find(record.a); message != place_by_operation_.end()) {
+      if (client == connected->client) settle(reader, LogPlace::of(place), Fate::skipped, record.id);
+  } else if (is(pubsub::kQueued) || is(pubsub::kNotQueued)) {
+    const auto queued = record.as<pubsub::SessionMessage>();
+    const auto message = place_by_operation_.find(queued.operation);
+    if (message == place_by_operation_.end()) return true;
     if (is(pubsub::kNotQueued)) settle(reader, message->second, Fate::skipped, record.id);
-    if (is(pubsub::kQueued) && reader.session.emplace(message->second, record.peer).second)
+    if (is(pubsub::kQueued) && reader.session.emplace(message->second.number(), queued.subscriber).second)
       ++reader.queued.change(record.id);
   }
   return true;
@@ -247,41 +253,44 @@ bool TopicModel::follow_reader(const Record& record, Reader& reader) {
   if (protocol_ == Protocol::acknowledgements) return false;
   if (!subscriptions_[reader.subscription].is_counted()) return follow_by_key(record, reader);
   if (protocol_ == Protocol::sessions) {
-    const auto message = is(consuming::kMessageBegun) ? place_by_operation_.find(record.a) : place_by_operation_.end();
+    const auto begun = consuming::kMessageBegun.in(record);
+    const auto message = begun ? place_by_operation_.find(begun->operation) : place_by_operation_.end();
     if (message == place_by_operation_.end()) return false;
     settle(reader, message->second, Fate::processed, record.id);
     return true;
   }
   if (is(pubsub::kPartitionTaken) || is(pubsub::kOffsetOutOfRange)) {
+    const auto taken = pubsub::kPartitionTaken.in(record);
+    const std::int64_t offset = taken ? taken->offset : pubsub::kOffsetOutOfRange.of(record).offset;
     // Without an offset, it starts at the end.
-    std::optional<std::int64_t> place = own_place(record.a, std::max<std::int64_t>(0, record.c));
-    if (place && record.c < 0) place = place_of(partition_in(*place), partitions_[partition_in(*place)].latest().end);
+    auto place = own_place({record.as<pubsub::OfPartition>().partition, std::max<std::int64_t>(0, offset)});
+    if (place && offset < 0) place->offset = partitions_[place->partition].latest().end;
     if (place && is_kind(*reader.group, "consumer")) {
-      unfinished_[{&reader, partition_in(*place)}].clear();
+      unfinished_[{&reader, place->partition}].clear();
       move_to(reader, *place, record.id);
-      count_unfinished(reader, partition_in(*place), record.id);
+      count_unfinished(reader, place->partition, record.id);
     }
     return place.has_value();
   }
-  if (is(consuming::kMessageBegun)) {
-    const std::optional<std::int64_t> place = own_place(partition_in(record.b), offset_in(record.b));
+  if (const auto message = consuming::kMessageBegun.in(record)) {
+    const std::optional<LogPlace> place = own_place(LogPlace::of(message->number));
     if (!place) return false;
     move_to(reader, in_progress_[record.node] = *place, record.id);
     if (is_kind(*reader.group, "consumer") && reader.group->linked(LinkType::publishes) != nullptr) {
-      std::set<std::int64_t>& begun = unfinished_[{&reader, partition_in(*place)}];
-      begun.erase(begun.lower_bound(*place), begun.end());  // these will be read again
-      begun.insert(*place);
-      count_unfinished(reader, partition_in(*place), record.id);
+      std::set<std::int64_t>& begun = unfinished_[{&reader, place->partition}];
+      begun.erase(begun.lower_bound(place->number()), begun.end());  // these will be read again
+      begun.insert(place->number());
+      count_unfinished(reader, place->partition, record.id);
     }
     return true;
   }
   const bool ends_work = is(consuming::kMessageDone) || is(pubsub::kResultPublished) || is(service::kEffectApplied) ||
                          is(consuming::kDeadLettered);
   if (!ends_work) return false;
-  std::optional<std::int64_t> ended;
+  std::optional<LogPlace> ended;
   if (is(consuming::kMessageDone) || is(pubsub::kResultPublished))
-    ended = own_place(partition_in(record.b), offset_in(record.b));
-  if (ended && !unfinished_[{&reader, partition_in(*ended)}].contains(*ended)) ended.reset();
+    ended = own_place(LogPlace::of(record.as<consuming::MessageDone>().number));
+  if (ended && !unfinished_[{&reader, ended->partition}].contains(ended->number())) ended.reset();
   if (const auto work = in_progress_.find(record.node);
       work != in_progress_.end() && (!ended || *ended == work->second)) {
     ended = work->second;
@@ -289,26 +298,28 @@ bool TopicModel::follow_reader(const Record& record, Reader& reader) {
   }
   if (!ended) return false;
   settle(reader, *ended, is(consuming::kDeadLettered) ? Fate::dead_lettered : Fate::processed, record.id);
-  unfinished_[{&reader, partition_in(*ended)}].erase(*ended);
-  count_unfinished(reader, partition_in(*ended), record.id);
+  unfinished_[{&reader, ended->partition}].erase(ended->number());
+  count_unfinished(reader, ended->partition, record.id);
   return true;
 }
 
 void TopicModel::count_unfinished(Reader& reader, std::int32_t partition, RecordId event) {
   const std::set<std::int64_t>& begun = unfinished_[{&reader, partition}];
   const Position position = reader.positions[partition].latest();
-  const std::int64_t passed = std::ssize(begun) - (begun.contains(place_of(partition, position.next)) ? 1 : 0);
+  const std::int64_t passed = std::ssize(begun) - (begun.contains(LogPlace{partition, position.next}.number()) ? 1 : 0);
   if (passed != position.unfinished) reader.positions[partition].change(event).unfinished = passed;
 }
 
-// A subscription that has deleted its acknowledged messages (c > 0) does not get them again.
+// A subscription that has deleted its acknowledged messages does not get them again.
 void TopicModel::seek(Reader& reader, const Record& sought) {
+  const pubsub::Sought replay = pubsub::kSought.of(sought);
   const std::int64_t end = partitions_[0].latest().end;
-  Position position{.next = std::clamp<std::int64_t>(end - sought.a - sought.c, 0, end), .has_started = true};
-  if (sought.c > 0) position.next = std::max(position.next, reader.positions[0].latest().next);
+  Position position{.next = std::clamp<std::int64_t>(end - replay.messages - replay.deleted, 0, end),
+                    .has_started = true};
+  if (replay.deleted > 0) position.next = std::max(position.next, reader.positions[0].latest().next);
   for (auto& [place, fate] : reader.fates) {
-    if (offset_in(place) < position.next || fate.latest() == Fate::pending) continue;
-    if (sought.c > 0)
+    if (LogPlace::of(place).offset < position.next || fate.latest() == Fate::pending) continue;
+    if (replay.deleted > 0)
       ++position.settled_ahead;
     else
       fate.set(sought.id, Fate::pending);
@@ -319,58 +330,62 @@ void TopicModel::seek(Reader& reader, const Record& sought) {
 // Read models, relays and event handlers record a message's key but not its offset. Messages of one key are in order.
 bool TopicModel::follow_by_key(const Record& record, Reader& reader) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
-  const bool is_shown = is(cqrs::kProjected) || is(cqrs::kSuperseded);
+  const auto projected = cqrs::kProjected.in(record);
+  const bool is_shown = projected || is(cqrs::kSuperseded);
   const bool is_finished =
       is(consuming::kDeadLettered) || (is(consuming::kMessageDone) && !is_view(*reader.group->kind));
-  const std::int64_t key = is_shown ? record.b : record.c;
+  if (!is_shown && !is_finished) return false;
+  const std::int64_t key = projected                      ? projected->key
+                           : is_shown                     ? cqrs::kSuperseded.of(record).key
+                           : is(consuming::kDeadLettered) ? consuming::kDeadLettered.of(record).subject
+                                                          : consuming::kMessageDone.of(record).key;
   const auto places = places_by_key_.find(key);
-  if ((!is_shown && !is_finished) || places == places_by_key_.end()) return false;
+  if (places == places_by_key_.end()) return false;
   auto& [read, version] = progress_by_key_[{&reader, key}];
   // A view that ignores duplicates records nothing for them.
-  if (record.name == cqrs::kProjected.id() && record.c > version) {
-    version = record.c;
+  if (projected && projected->version > version) {
+    version = projected->version;
     while (read + 1 < places->second.size() && duplicates_.contains(places->second[read])) ++read;
   }
   if (read == places->second.size()) return false;
-  settle(reader, places->second[read++], Fate::processed, record.id);
+  settle(reader, LogPlace::of(places->second[read++]), Fate::processed, record.id);
   return true;
 }
 
 // A consumer continues at the place. Messages that it passes over without having processed them are skipped.
-void TopicModel::move_to(Reader& reader, std::int64_t place, RecordId event) {
-  const std::int32_t partition = partition_in(place);
+void TopicModel::move_to(Reader& reader, LogPlace place, RecordId event) {
+  const std::int32_t partition = place.partition;
   const Position before = reader.positions[partition].latest();
-  if (before.has_started && before.next == offset_in(place)) return;
-  const std::int64_t end = std::min(offset_in(place), partitions_[partition].latest().end);
+  if (before.has_started && before.next == place.offset) return;
+  const std::int64_t end = std::min(place.offset, partitions_[partition].latest().end);
   for (std::int64_t offset = before.next; before.has_started && offset < end; ++offset) {
-    const std::int64_t passed = place_of(partition, offset);
+    const std::int64_t passed = LogPlace{partition, offset}.number();
     if (!stored_.contains(passed) || reader.fates[passed].latest() != Fate::pending) continue;
     if (unfinished_[{&reader, partition}].contains(passed)) continue;
     reader.fates[passed].set(event, Fate::skipped);
     reader.skipped.add(event);
   }
-  reader.positions[partition].set(event,
-                                  {.next = offset_in(place), .committed = before.committed, .has_started = true});
+  reader.positions[partition].set(event, {.next = place.offset, .committed = before.committed, .has_started = true});
 }
 
-void TopicModel::settle(Reader& reader, std::int64_t place, Fate fate, RecordId event) {
-  const Fate before = reader.fates[place].latest();
-  reader.fates[place].set(event, fate);
-  if (reader.session.erase(place) > 0) --reader.queued.change(event);
+void TopicModel::settle(Reader& reader, LogPlace place, Fate fate, RecordId event) {
+  const Fate before = reader.fates[place.number()].latest();
+  reader.fates[place.number()].set(event, fate);
+  if (reader.session.erase(place.number()) > 0) --reader.queued.change(event);
   if (fate == Fate::processed && before != fate) reader.processed.add(event);
   if (fate == Fate::filtered && before != fate) reader.filtered.add(event);
   if (fate == Fate::skipped) reader.skipped.add(event);
   if (fate == Fate::dead_lettered)
     dead_letters_.set(event, {place, static_cast<std::size_t>(&reader - readers_.data())});
 
-  Position& position = reader.positions[partition_in(place)].change(event);
+  Position& position = reader.positions[place.partition].change(event);
   position.has_started = true;
   if (protocol_ != Protocol::acknowledgements) {
-    if (fate != Fate::skipped) position.next = std::max(position.next, offset_in(place) + 1);
+    if (fate != Fate::skipped) position.next = std::max(position.next, place.offset + 1);
     return;
   }
-  if (before == Fate::pending && offset_in(place) >= position.next) ++position.settled_ahead;
-  for (; position.settled_ahead > 0 && reader.fates[place_of(0, position.next)].latest() != Fate::pending;
+  if (before == Fate::pending && place.offset >= position.next) ++position.settled_ahead;
+  for (; position.settled_ahead > 0 && reader.fates[LogPlace{0, position.next}.number()].latest() != Fate::pending;
        ++position.next)
     --position.settled_ahead;
 }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "parts/kit/system_graph.h"
+#include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/topic_logs.h"
 #include "view/patterns/publish_subscribe/subscription_model.h"
 #include "view/patterns/replicas/record_index.h"
@@ -51,7 +52,7 @@ class TopicModel {
     std::size_t subscription = 0;
   };
   struct DeadLetter {
-    std::int64_t place = 0;
+    LogPlace place = {};
     std::size_t reader = 0;
   };
 
@@ -80,7 +81,7 @@ class TopicModel {
   // The operation of the latest message; 0 if there is none.
   std::int64_t latest_message(RecordId now) const { return published_.at(now); }
 
-  // Partitions and places are numbered within the topic.
+  // Partitions and places are numbered within the topic. A place that is an integer is a LogPlace::number().
   const std::map<std::int32_t, Timeline<Extent>>& partitions() const { return partitions_; }
   const std::vector<Reader>& readers() const { return readers_; }
   const Reader& reader_at(NodeId member) const { return readers_[reader_by_node_.at(member)]; }
@@ -99,14 +100,14 @@ class TopicModel {
   bool follow_broker(const Record& record, Reader& reader);
   bool follow_reader(const Record& record, Reader& reader);
   bool follow_by_key(const Record& record, Reader& reader);
-  void settle(Reader& reader, std::int64_t place, Fate fate, RecordId event);
+  void settle(Reader& reader, LogPlace place, Fate fate, RecordId event);
   void lease(Reader& reader, std::int64_t offset, NodeId holder, RecordId event);
   void seek(Reader& reader, const Record& sought);
   void count_unfinished(Reader& reader, std::int32_t partition, RecordId event);
-  void move_to(Reader& reader, std::int64_t place, RecordId event);
+  void move_to(Reader& reader, LogPlace place, RecordId event);
   Reader* reader_of(NodeId node);
   // From the broker's numbering of partitions, which covers all its topics; nothing for another topic.
-  std::optional<std::int64_t> own_place(std::int64_t partition, std::int64_t offset) const;
+  std::optional<LogPlace> own_place(LogPlace place) const;
 
   const GroupSpec& broker_;
   const std::string topic_;
@@ -124,9 +125,9 @@ class TopicModel {
   const Duration search_interval_;
   Instant searched_;  // for lost messages
 
-  std::set<std::int64_t> stored_;   // places of messages; transaction markers have offsets too
-  std::optional<Record> received_;  // the message that is stored next
-  std::unordered_map<std::int64_t, std::int64_t> place_by_operation_;  // of MQTT
+  std::set<std::int64_t> stored_;                    // places of messages; transaction markers have offsets too
+  std::optional<pubsub::MessageReceived> received_;  // the message that is stored next
+  std::unordered_map<std::int64_t, LogPlace> place_by_operation_;  // of MQTT
   std::unordered_map<std::int64_t, std::vector<std::int64_t>> places_by_key_;
   std::set<std::int64_t> message_ids_, duplicates_;  // the latter are places
   struct KeyProgress {
@@ -134,7 +135,7 @@ class TopicModel {
     std::int64_t version = 0;  // the highest that a view has applied
   };
   std::map<std::pair<const Reader*, std::int64_t>, KeyProgress> progress_by_key_;
-  std::map<NodeId, std::int64_t> in_progress_;  // the place that a Kafka consumer works on
+  std::map<NodeId, LogPlace> in_progress_;  // the place that a Kafka consumer works on
   // By partition. A consumer that publishes begins further messages while it waits for acknowledgements.
   std::map<std::pair<const Reader*, std::int32_t>, std::set<std::int64_t>> unfinished_;
   std::unordered_map<std::int64_t, std::int64_t> keys_;              // by operation

@@ -1,11 +1,17 @@
 // The quorum that a kind declares in NodeKind::needs, on the card of each node that cannot reach it.
 #include <algorithm>
 
+#include "parts/raft/log_events.h"
 #include "view/patterns/replicas/replica_cards.h"
 
 namespace orrery::scene::replicas {
 
 namespace {
+
+// Of an event of LeaderRole::members_told.
+replicated_log::ConfigurationAdopted configuration_in(const Record& told) {
+  return replicated_log::kConfigurationAdopted.of(told);
+}
 
 class QuorumCards final : public GroupCards {
  public:
@@ -17,7 +23,7 @@ class QuorumCards final : public GroupCards {
 
   void follow(const Record& record) override {
     if (record.kind == RecordKind::event && contains(group_, record.node) && group_.nodes.size() <= kMemberBits &&
-        record.a >= members_.latest().a)
+        configuration_in(record).index >= configuration_in(members_.latest()).index)
       members_.set(record.id, record);
   }
 
@@ -27,7 +33,7 @@ class QuorumCards final : public GroupCards {
     for (std::size_t first = 0; first + size <= group_.nodes.size(); first += size) {
       std::vector<NodeId> members;
       for (std::size_t i = first; i < first + size; ++i)
-        if (exists(told) ? (told.c >> i & 1) != 0 : !scene.state(group_.nodes[i]).vacant)
+        if (exists(told) ? (configuration_in(told).members >> i & 1) != 0 : !scene.state(group_.nodes[i]).vacant)
           members.push_back(group_.nodes[i]);
       const std::int64_t needed = exists(told) ? std::ssize(members) / 2 + 1 : instances_needed(group_);
       scene.show_quorums(members, [&](NodeId node) { return scene.quorum_at(node, members, needed); });

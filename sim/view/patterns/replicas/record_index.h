@@ -30,7 +30,7 @@ class RecordIndex {
   void add(const Record& record, NodeId node) {
     Entry& entry = entries_[{record.name, node}];
     entry.records.push_back(record);
-    entry.sums.push_back(entry.sums.back() + static_cast<std::uint64_t>(record.a));
+    entry.sums.push_back(entry.sums.back() + static_cast<std::uint64_t>(record.as<Amount>().amount));
   }
 
   // The results of these two are valid until the next `add`.
@@ -58,7 +58,7 @@ class RecordIndex {
     for (const NodeId node : nodes) total += std::ssize(until(name, node, now));
     return total;
   }
-  // Of Record::a.
+  // Of an event that has an Amount.
   std::int64_t sum(Name name, Nodes nodes, RecordId now) const {
     std::uint64_t total = 0;
     for (const NodeId node : nodes) total += entry_of(name, node).sums[until(name, node, now).size()];
@@ -66,6 +66,11 @@ class RecordIndex {
   }
 
  private:
+  // The first number of an event, such as the bytes of kBatchSent or the hints of kHintsDelivered.
+  struct Amount {
+    std::int64_t amount = 0;
+    ORRERY_FIELDS(_, amount, _, _);
+  };
   struct Entry {
     std::vector<Record> records;
     std::vector<std::uint64_t> sums = {0};  // of each prefix; unsigned, because it wraps where the number is an id

@@ -49,13 +49,14 @@ void KeySpace::followPlacement(const Record& record) {
   const std::string& group = file_.info().nodes.at(index(record.node)).group;
   if (store_.empty()) store_ = group;
   if (group != store_) return;
-  const KeyStay stay{record.time, Instant::max(), record.peer, record.id};
-  const std::vector<KeyStay>& owned = stripOf(record.a).owned;
+  const auto placement = record.as<sharding::RangePlacement>();
+  const KeyStay stay{record.time, Instant::max(), placement.owner, record.id};
+  const std::vector<KeyStay>& owned = stripOf(placement.start).owned;
   if (sharding::is_placement(record, owned.empty() ? kNoNode : owned.back().shard))
     own(record);
   else if (record.name == sharding::kRangeRecovered.id())
     return;
-  forEachIn({record.a, record.b}, [&](KeyStrip& strip) {
+  forEachIn({placement.start, placement.end}, [&](KeyStrip& strip) {
     // A range that has changed hands, or is to stay, is on its way no more.
     if (!strip.moving.empty()) endStay(strip.moving.back(), record);
     if (record.name == sharding::kMoveOrdered.id()) strip.moving.push_back(stay);
@@ -63,20 +64,21 @@ void KeySpace::followPlacement(const Record& record) {
 }
 
 void KeySpace::own(const Record& record) {
-  end_ = std::max(end_, record.b);
+  const auto placement = record.as<sharding::RangePlacement>();
+  end_ = std::max(end_, placement.end);
   const auto change = [&](NodeId shard, std::int64_t by) {
     std::map<Instant, std::int64_t>& held = held_[shard];
     const std::int64_t before = held.empty() ? 0 : held.rbegin()->second;
     held[record.time] = before + by;
   };
-  forEachIn({record.a, record.b}, [&](KeyStrip& strip) {
+  forEachIn({placement.start, placement.end}, [&](KeyStrip& strip) {
     const std::int64_t length = strip.range.to - strip.range.from;
     if (!strip.owned.empty()) {
       endStay(strip.owned.back(), record);
       change(strip.owned.back().shard, -length);
     }
-    strip.owned.push_back({record.time, Instant::max(), record.peer, record.id});
-    change(record.peer, length);
+    strip.owned.push_back({record.time, Instant::max(), placement.owner, record.id});
+    change(placement.owner, length);
   });
 }
 
@@ -153,8 +155,8 @@ void KeySpace::followHotKey(const Record& record) {
   if (!isMember(record.node)) return;
   for (HotSpot& spot : hot_)
     if (spot.stay.shard == record.node) endStay(spot.stay, record);
-  if (record.name == sharding::kKeyHot.id())
-    hot_.push_back({record.a, record.b, record.c, {record.time, Instant::max(), record.node, record.id}});
+  if (const auto hot = sharding::kKeyHot.in(record))
+    hot_.push_back({hot->position, hot->key, hot->percent, {record.time, Instant::max(), record.node, record.id}});
 }
 
 void HotRanges::update(const KeySpace& space) {
@@ -162,11 +164,12 @@ void HotRanges::update(const KeySpace& space) {
        file_.events_of(RecordKind::event, sharding::kStored.id(), next(read_), kPerRead)) {
     read_ = event.record.id;
     if (!space.isMember(event.record.node)) continue;
-    keys_.try_emplace(event.record.b, event.record.a);
+    const auto stored = sharding::kStored.of(event.record);
+    keys_.try_emplace(stored.position, stored.key);
     const Instant bucket = Instant::at(kBucket * (event.record.time.since_start() / kBucket));
     if (bucket != bucket_) closeBucket(space.end() / kParts);
     bucket_ = bucket;
-    written_.push_back(event.record.b);
+    written_.push_back(stored.position);
   }
 }
 
@@ -190,9 +193,10 @@ void UserWaits::update() {
   constexpr RecordKind kKinds[] = {RecordKind::invoked, RecordKind::ok, RecordKind::failed, RecordKind::info};
   for (const run_file::Event& event : eventsOf(file_, kKinds, next(read_), next(file_.last()), kPerRead)) {
     const Record& record = event.record;
+    const std::int64_t operation = record.as<records::OfOperation>().operation;
     if (record.kind == RecordKind::invoked) {
-      open_[record.a] = record.time;
-    } else if (const auto began = open_.extract(record.a)) {
+      open_[operation] = record.time;
+    } else if (const auto began = open_.extract(operation)) {
       const auto place = static_cast<std::size_t>(record.time.since_start() / kBucket);
       if (waits_.size() <= place) waits_.resize(place + 1);
       waits_[place].sum += record.time - began.mapped();

@@ -207,28 +207,30 @@ std::vector<Part> add_rebalance(const ShardScene& scene) {
 // What the directory cannot or will not move.
 void add_obstacles(const ShardScene& scene, Card& map) {
   const ShardModel& model = scene.model;
-  if (const Record lost = scene.latest({sharding::kShardAbandoned}, model.placer.nodes); exists(lost)) {
-    scene.card(lost.peer).parts.front() = {Part::Type::bar,
-                                           {fmt::format("data of {} lost", counted(lost.a, model.unit)), Ink::refusing},
-                                           0,
-                                           {Item{.style = Item::Style::lost}}};
-    scene.say(Rank::loss, fmt::format("The {} of {} were reassigned without their data", counted(lost.a, model.unit),
-                                      scene.name(lost.peer)));
+  if (const auto lost = sharding::kShardAbandoned.in(scene.latest({sharding::kShardAbandoned}, model.placer.nodes))) {
+    const std::string chunks = counted(lost->chunks, model.unit);
+    scene.card(lost->shard).parts.front() = {Part::Type::bar,
+                                             {fmt::format("data of {} lost", chunks), Ink::refusing},
+                                             0,
+                                             {Item{.style = Item::Style::lost}}};
+    scene.say(Rank::loss,
+              fmt::format("The {} of {} were reassigned without their data", chunks, scene.name(lost->shard)));
   }
-  if (const Record jumbo = scene.latest({sharding::kJumboFound}, model.placer.nodes); exists(jumbo)) {
-    const std::size_t n = picture::chunk_index(scene.chunks, jumbo.a);
+  if (const auto jumbo = sharding::kJumboFound.in(scene.latest({sharding::kJumboFound}, model.placer.nodes))) {
+    const std::size_t n = picture::chunk_index(scene.chunks, jumbo->start);
     const Chunk& chunk = scene.chunks[n];
-    const bool is_stuck = chunk.owner == jumbo.peer && !is_moving(chunk);
+    const bool is_stuck = chunk.owner == jumbo->owner && !is_moving(chunk);
     scene.note(scene.server_of(model.number_of(chunk.owner)),
-               fmt::format("chunk {} is jumbo, one key of {} MB", n, jumbo.c), is_stuck ? Ink::refusing : Ink::text);
+               fmt::format("chunk {} is jumbo, one key of {} MB", n, jumbo->megabytes),
+               is_stuck ? Ink::refusing : Ink::text);
     if (is_stuck)
       scene.say(Rank::failing,
                 fmt::format("Jumbo chunk {} is stuck on {}: its single key of {} MB can be neither moved nor split", n,
-                            scene.name(chunk.owner), jumbo.c));
+                            scene.name(chunk.owner), jumbo->megabytes));
     else if (!exists(scene.latest({sharding::kShardAbandoned}, model.placer.nodes)))
       scene.say(Rank::transition,
                 fmt::format("Jumbo chunk {}, one key of {} MB, was stuck on {} until an operator forced its move", n,
-                            jumbo.c, scene.name(jumbo.peer)));
+                            jumbo->megabytes, scene.name(jumbo->owner)));
   }
   const std::int64_t refused = scene.count(sharding::kMoveRefused, model.placer.nodes);
   if (refused == 0 && scene.claimed != "moves_refused") return;
@@ -240,7 +242,7 @@ void add_obstacles(const ShardScene& scene, Card& map) {
                         refused > 0 ? counted(refused, "further order") : "none",
                         refused > 0 ? " for chunks that had just changed" : ", as no two orders conflict"));
   if (const Record last = scene.latest({sharding::kMoveRefused}, model.placer.nodes); exists(last))
-    scene.note(last.peer, "request rejected at " + time_text(last.time), Ink::undecided);
+    scene.note(sharding::kMoveRefused.of(last).balancer, "request rejected at " + time_text(last.time), Ink::undecided);
 }
 
 std::vector<Name> shard_card_events() {

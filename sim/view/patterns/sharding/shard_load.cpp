@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "base/text/percent.h"
+#include "parts/calls/call_events.h"
 #include "parts/sharding/sharding_events.h"
 #include "view/patterns/sharding/shard_scene.h"
 
@@ -106,7 +107,7 @@ void add_memory(const ShardScene& scene) {
 }
 
 // Orphans matter only to a query that counts records.
-void add_orphans(const ShardScene& scene, const Record& query) {
+void add_orphans(const ShardScene& scene, std::int64_t last_count) {
   const ParameterValues& values = scene.group.values;
   const Duration kept = values.duration("delete_after");
   std::map<NodeId, std::int64_t> orphans;
@@ -118,16 +119,16 @@ void add_orphans(const ShardScene& scene, const Record& query) {
   const std::string_view reason =
       are_counted ? ", while moved records still lie on their old shard too" : ", without the orphaned copies";
   scene.say(are_counted && !orphans.empty() ? Rank::failing : Rank::steady,
-            fmt::format("The last count was {}{}", query.b, orphans.empty() ? " records" : reason));
+            fmt::format("The last count was {}{}", last_count, orphans.empty() ? " records" : reason));
 }
 
 std::vector<Part> request_parts(const ShardScene& scene, const GroupSpec& router) {
   const ShardModel& model = scene.model;
   std::vector<Part> parts;
-  if (const Record query = scene.latest({sharding::kCounted}, router.nodes); exists(query)) {
-    parts.push_back({.label = {fmt::format("last count: {}", query.b), Ink::text}});
+  if (const auto query = sharding::kCounted.in(scene.latest({sharding::kCounted}, router.nodes))) {
+    parts.push_back({.label = {fmt::format("last count: {}", query->count), Ink::text}});
     if (is_kind(scene.group, "shard") && !scene.is_redis() && &router == scene.routers.front())
-      add_orphans(scene, query);
+      add_orphans(scene, query->count);
     return parts;
   }
   if (const std::optional<double> remote = remote_share(scene, router)) {
@@ -145,14 +146,15 @@ std::vector<Part> request_parts(const ShardScene& scene, const GroupSpec& router
   } else if (scene.file.head().patterns.size() < kComposedPatterns) {
     parts.push_back({.label = {fmt::format("key {} → {} {} → {}", request.key.key, model.unit,
                                            picture::chunk_index(scene.chunks, request.key.position),
-                                           scene.name(request.sent.peer))}});
+                                           scene.name(calls::kAttempted.of(request.sent).next))}});
   }
   return parts;
 }
 
 void add_routers(const ShardScene& scene, const GroupSpec& router) {
   // Redis nodes number their own epochs.
-  const std::int64_t epoch = scene.is_redis() ? 0 : scene.latest({sharding::kPlaced}, scene.model.placer.nodes).c;
+  const std::int64_t epoch =
+      scene.is_redis() ? 0 : sharding::kPlaced.of(scene.latest({sharding::kPlaced}, scene.model.placer.nodes)).epoch;
   Card summary{.parts = request_parts(scene, router)};
   const bool is_claimed = scene.claimed == "misrouted";
   const std::int64_t redirects = scene.count(sharding::kMisrouted, scene.group.nodes);

@@ -118,7 +118,10 @@ void ShardModel::cut(std::int64_t position, RecordId since) {
 }
 
 bool ShardModel::follow(const Record& record) {
-  if (record.kind == RecordKind::invoked) invoked_[record.a] = {record.name, record.b};
+  if (record.kind == RecordKind::invoked) {
+    const auto invoked = record.as<records::Invoked>();
+    invoked_[invoked.operation] = {record.name, invoked.key};
+  }
   if (record.kind != RecordKind::event) return false;
   if (record.name == calls::kAttempted.id() || record.name == sharding::kStored.id()) return follow_request(record);
   space_.update();
@@ -131,22 +134,24 @@ bool ShardModel::follow(const Record& record) {
 // With a salted hash, only a shard's record of a write tells the position of a key.
 bool ShardModel::follow_request(const Record& record) {
   const bool is_write = record.name == sharding::kStored.id();
-  if (!is_write && record.b == 1 && diagrams::contains(store, record.peer))
-    first_attempts_.set(record.id, {record.time, record.peer});
-  if (is_write != is_salted || !diagrams::contains(store, is_write ? record.node : record.peer)) return false;
+  const auto sent = calls::kAttempted.in(record);
+  if (sent && sent->attempt == 1 && diagrams::contains(store, sent->next))
+    first_attempts_.set(record.id, {record.time, sent->next});
+  if (is_write != is_salted || !diagrams::contains(store, is_write ? record.node : sent->next)) return false;
   if (!request_.is_empty() && record.time - sampled_.time < sample_period_) {
-    if (!is_write && record.cause == sampled_.cause && record.a == sampled_.a)
-      request_.change(record.id).asked.insert(record.peer);
+    if (sent && record.cause == sampled_.cause && sent->operation == calls::kAttempted.of(sampled_).operation)
+      request_.change(record.id).asked.insert(sent->next);
     return false;
   }
   if (is_write) {
-    request_.set(record.id, {kNoName, {record.a, record.b}, record});
+    const auto stored = sharding::kStored.of(record);
+    request_.set(record.id, {kNoName, {stored.key, stored.position}, record});
   } else {
-    const auto invoked = invoked_.find(record.a);
+    const auto invoked = invoked_.find(sent->operation);
     if (invoked == invoked_.end()) return false;
     const auto [operation, key] = invoked->second;
     if (operation == store_operations::kCount.id() || operation == client_history::kCreate.id()) return false;
-    request_.set(record.id, {operation, {key, position_of(key).value_or(0)}, record, {record.peer}});
+    request_.set(record.id, {operation, {key, position_of(key).value_or(0)}, record, {sent->next}});
   }
   sampled_ = record;
   return true;
@@ -154,43 +159,44 @@ bool ShardModel::follow_request(const Record& record) {
 
 bool ShardModel::follow_placer(const Record& record) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
-  const view::KeyStay* stay = stay_at(space_.stripOf(record.a).owned, record.id);
+  const auto range = record.as<sharding::RangePlacement>();  // valid for a placement or an ordered move
+  const view::KeyStay* stay = stay_at(space_.stripOf(range.start).owned, record.id);
   const bool is_placed = stay != nullptr && stay->event == record.id;
   if (is_placed || is(sharding::kMoveOrdered)) {
-    cut(record.a, record.id);
-    cut(record.b, record.id);
+    cut(range.start, record.id);
+    cut(range.end, record.id);
   }
   if (is_placed) {
-    for (auto chunk = cuts_.lower_bound(record.a); chunk != cuts_.end() && chunk->first < record.b; ++chunk)
+    for (auto chunk = cuts_.lower_bound(range.start); chunk != cuts_.end() && chunk->first < range.end; ++chunk)
       if (const view::KeyStay* before = stay_at(space_.stripOf(chunk->first).owned, RecordId{number(record.id) - 1});
-          before != nullptr && before->shard != record.peer)
+          before != nullptr && before->shard != range.owner)
         ++rebalance_.change(record.id).moved;
   } else if (is(sharding::kMoveOrdered)) {
     // A balancer or an admin command moves chunks after the latest change of members is complete.
     if (const Rebalance last = rebalance_.latest();
         !last.is_running && (last.began == RecordId{} || !last.cause.empty()))
       rebalance_.set(record.id, {.began = record.id});
-  } else if (is(sharding::kRangeSplit)) {
-    cut(record.c, record.id);
-  } else if (is(sharding::kReshardingBegan)) {
+  } else if (const auto split = sharding::kRangeSplit.in(record)) {
+    cut(split->position, record.id);
+  } else if (const auto plan = sharding::kReshardingBegan.in(record)) {
     Rebalance& begun = rebalance_.change(record.id);
-    begun.planned = begun.moved + record.a;
+    begun.planned = begun.moved + plan->chunks_to_move;
     begun.is_running = true;
   } else if (is(sharding::kReshardingEnded)) {
     rebalance_.change(record.id).is_running = false;
-  } else if (is(sharding::kShardAdded)) {
-    change_members(record, record.peer, {"", true}, "was added");
-  } else if (is(sharding::kShardDrained)) {
-    change_members(record, record.peer, {"draining", false, true}, "was told to drain");
-  } else if (is(sharding::kShardAbandoned)) {
-    change_members(record, record.peer, {"abandoned"}, "was abandoned");
-  } else if (is(sharding::kShardRemoved)) {
-    members_[number_of(record.peer)].set(record.id, {"removed"});
+  } else if (const auto added = sharding::kShardAdded.in(record)) {
+    change_members(record, added->shard, {"", true}, "was added");
+  } else if (const auto drained = sharding::kShardDrained.in(record)) {
+    change_members(record, drained->shard, {"draining", false, true}, "was told to drain");
+  } else if (const auto abandoned = sharding::kShardAbandoned.in(record)) {
+    change_members(record, abandoned->shard, {"abandoned"}, "was abandoned");
+  } else if (const auto removed = sharding::kShardRemoved.in(record)) {
+    members_[number_of(removed->shard)].set(record.id, {"removed"});
   } else if (is(quorum::kJoins) || is(quorum::kLeaves)) {
     change_members(record, record.node, {is(quorum::kJoins) ? "joining" : "leaving", true, true},
                    is(quorum::kJoins) ? "was added" : "was told to leave");
-  } else if (is(quorum::kChanged)) {
-    members_[number_of(record.node)].set(record.id, {record.b == 1 ? "" : "removed", record.b == 1});
+  } else if (const auto changed = quorum::kChanged.in(record)) {
+    members_[number_of(record.node)].set(record.id, {changed->is_member ? "" : "removed", changed->is_member});
     rebalance_.change(record.id).is_running = false;
   }
   return true;

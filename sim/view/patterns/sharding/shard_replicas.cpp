@@ -1,5 +1,6 @@
 // The replicas of sharded stores without a log: Redis Cluster's masters, and the nodes of a leaderless ring.
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -24,18 +25,21 @@ std::string timeout_text(const ShardScene& scene) {
 }
 
 bool was_alive(const ShardScene& scene, const Record& promoted) {
-  return scene.state(promoted.peer).up && scene.state(promoted.peer).since < promoted.time;
+  const NodeId former = sharding::kPromoted.of(promoted).former_master;
+  return scene.state(former).up && scene.state(former).since < promoted.time;
 }
 
 void add_redis_node(const ShardScene& scene, NodeId node, NodeId master) {
   if (const Record blocked = blockage(scene, node); exists(blocked)) {
+    const std::int64_t megabytes = sharding::kLargeKeyMoves.of(blocked).megabytes;
     scene.set_state(node, {"blocked", Ink::refusing});
-    scene.note(node, fmt::format("migrates a key of {} MB", blocked.a), Ink::refusing);
+    scene.note(node, fmt::format("migrates a key of {} MB", megabytes), Ink::refusing);
     scene.say(Rank::transition,
-              fmt::format("{} answers nobody while it migrates a key of {} MB", scene.name(node), blocked.a));
+              fmt::format("{} answers nobody while it migrates a key of {} MB", scene.name(node), megabytes));
   }
   const Record takeover = scene.latest({sharding::kPromoted}, master);
-  if (takeover.peer == node && was_alive(scene, takeover) &&
+  const NodeId replaced = sharding::kPromoted.of(takeover).former_master;
+  if (replaced == node && was_alive(scene, takeover) &&
       scene.latest({sharding::kDemoted, sharding::kWritesLost}, node).id < takeover.id) {
     scene.set_state(node, {"replaced master", Ink::undecided});
     scene.card(node).parts.front() = {.label = {"has not stepped down yet", Ink::refusing}};
@@ -50,7 +54,7 @@ void add_redis_node(const ShardScene& scene, NodeId node, NodeId master) {
   }
   if (exists(takeover) && node == master)
     scene.note(node,
-               fmt::format("replaced {}, {}", scene.name(takeover.peer),
+               fmt::format("replaced {}, {}", scene.name(replaced),
                            was_alive(scene, takeover) ? "which was still running" : "at " + time_text(takeover.time)),
                was_alive(scene, takeover) ? Ink::refusing : Ink::text);
   if (const std::int64_t lost = scene.model.records().sum(sharding::kWritesLost, node, scene.now); lost > 0)
@@ -60,9 +64,16 @@ void add_redis_node(const ShardScene& scene, NodeId node, NodeId master) {
     scene.note(node, "cluster is down, rejects all requests", Ink::refusing);
 }
 
+// Of kLevelReached or kUnavailable.
+Consistency level_of(const Record& request) {
+  return quorum::kLevelReached.is(request) ? quorum::kLevelReached.of(request).consistency
+                                           : quorum::kUnavailable.of(request).consistency;
+}
+
 std::string level_text(const Record& request) {
-  return fill_phrase("{b|a quorum|ANY|ONE|TWO|THREE|QUORUM|ALL|LOCAL_ONE|LOCAL_QUORUM|EACH_QUORUM}",
-                     [&](std::string_view) { return std::optional(std::to_string(request.b)); });
+  const int level = std::to_underlying(level_of(request));
+  return fill_phrase("{level|a quorum|ANY|ONE|TWO|THREE|QUORUM|ALL|LOCAL_ONE|LOCAL_QUORUM|EACH_QUORUM}",
+                     [&](std::string_view) { return std::optional(std::to_string(level)); });
 }
 
 void add_overlap(const ShardScene& scene) {
@@ -106,13 +117,15 @@ void add_redis_roles(const ShardScene& scene) {
       exists(promoted) && scene.is_running(promoted.node)) {
     // The key blocks its receiver too.
     const Record large = scene.model.records().latest({sharding::kLargeKeyMoves}, scene.group.nodes, promoted.id);
-    if (was_alive(scene, promoted) && (large.node == promoted.peer || large.peer == promoted.peer))
+    const auto move = sharding::kLargeKeyMoves.of(large);
+    const NodeId former = sharding::kPromoted.of(promoted).former_master;
+    if (was_alive(scene, promoted) && (large.node == former || move.target == former))
       scene.say(Rank::transition,
                 fmt::format("{} was replaced while alive: migrating a {} MB key silenced it beyond {}",
-                            scene.name(promoted.peer), large.a, timeout_text(scene)));
+                            scene.name(former), move.megabytes, timeout_text(scene)));
     else
       scene.say_dated(Rank::steady, fmt::format("{} was promoted at {} in place of {}", scene.name(promoted.node),
-                                                time_text(promoted.time), scene.name(promoted.peer)));
+                                                time_text(promoted.time), scene.name(former)));
   }
 }
 
@@ -150,7 +163,7 @@ void add_quorum_health(const ShardScene& scene) {
   if (const Record refused = scene.latest({quorum::kUnavailable}, nodes);
       exists(refused) && scene.frame.time - refused.time < Duration::seconds(1))
     scene.say(Rank::transition, fmt::format("{} found too few replicas for {}", scene.group.name, level_text(refused)));
-  else if (request.b == 0 && scene.group.values.word("replication") == "none")
+  else if (level_of(request) == Consistency::unset && scene.group.values.word("replication") == "none")
     add_overlap(scene);
   else if (exists(request) && scene.content.walls.empty() &&
            scene.frame.time - request.time < Duration::milliseconds(200))

@@ -210,9 +210,9 @@ class FacadeCards {
     if (capture == nullptr || !capture->values.has("backfill.max_lag")) return;
     const std::optional<Record> throttle = latest_throttle(*capture, frame);
     if (!throttle) return;
-    const auto route = static_cast<std::size_t>(throttle->c);
+    const auto [standby, why, route] = strangler::kBackfillThrottled.of(*throttle);
     if (route >= routes.size() || routes[route].data.copied == 1) return;
-    const auto& reason = kReasons[std::clamp<std::int64_t>(throttle->a, 0, 2)];
+    const auto& reason = kReasons[std::clamp<std::int64_t>(std::to_underlying(why), 0, 2)];
     for_each_card(*capture, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
       if (std::ranges::count(nodes, throttle->node) == 0) return;
       card.state = {"throttled", Ink::slow};
@@ -277,32 +277,35 @@ class FacadeCards {
     const auto checks = route.lane.checks.last(kChecksShown, frame.event);
     if (checks.empty() || (route.stage() >= Stage::primary && !route.piece.isRollback)) return;
     const Record& last = checks.back().value;
-    if (last.a == 0 && last.id < route.piece.event) return;  // an operator has set the stage since
-    if ((!is_small(input_.system) || route.piece.isRollback) && last.a != 2) return;
+    const auto verdict_of = [](const Record& check) {
+      return std::clamp<std::int64_t>(std::to_underlying(strangler::kJudged.of(check).verdict), 0, 2);
+    };
+    if (verdict_of(last) == 0 && last.id < route.piece.event) return;  // an operator has set the stage since
+    if ((!is_small(input_.system) || route.piece.isRollback) && verdict_of(last) != 2) return;
     if (!runs(frame, last.node) || content.nodes[index(last.node)].parts.size() > 1) return;
     Part part{Part::Type::log};
     for (const auto& [event, check] : checks) {
-      const auto& [decision, ink] = kDecisions[std::clamp<std::int64_t>(check.a, 0, 2)];
+      const auto& [decision, ink] = kDecisions[verdict_of(check)];
       const Duration age = frame.time - check.time;
       part.label.text =
           age > kCheckIsCurrent
               ? fmt::format("/{} checked {} ago: {}", route.lane.name, phrase::duration(age), decision)
               : fmt::format("check of /{} at {}: {}", route.lane.name, phrase::instant(check.time), decision);
-      part.items.push_back({.text = check.a == 0   ? "?"
-                                    : check.a == 1 ? "✓"
-                                                   : "✗",
+      part.items.push_back({.text = std::array{"?", "✓", "✗"}[static_cast<std::size_t>(verdict_of(check))],
                             .colour = {ink},
-                            .style = check.a == 0 ? Item::Style::pending : Item::Style::solid,
-                            .tip = fmt::format("{} on {}", decision, phrase::count(check.c, "response"))});
+                            .style = verdict_of(check) == 0 ? Item::Style::pending : Item::Style::solid,
+                            .tip = fmt::format("{} on {}", decision,
+                                               phrase::count(strangler::kJudged.of(check).responses, "response"))});
     }
     content.nodes[index(last.node)].parts.push_back(std::move(part));
     if (checks.size() == kChecksShown && history_.lanes().size() == 1 &&
-        std::ranges::all_of(checks, [](const auto& check) { return check.value.a == 0; }))
+        std::ranges::all_of(checks, [&](const auto& check) { return verdict_of(check.value) == 0; }))
       say(content, Condition::Rank::transition,
-          last.b == static_cast<std::int64_t>(strangler::Reason::coverage)
+          strangler::kJudged.of(last).reason == strangler::Reason::coverage
               ? "Requests of one size are untested, so the coverage check moves no user"
           : route.stage() == Stage::canary
-              ? fmt::format("The check is still undecided, with only {}", phrase::count(last.c, "response"))
+              ? fmt::format("The check is still undecided, with only {}",
+                            phrase::count(strangler::kJudged.of(last).responses, "response"))
               : "The check stays undecided, so no user moves");
   }
 

@@ -17,6 +17,11 @@ constexpr Name kRead[] = {kRouteSet,          kToOld,         kToNew,        kCo
                           kWronglyAnswered,   calls::kGaveUp, kChangeCopied, kChangeSkipped, kBackfilled,
                           store::kPartCopied, kRolledBack,    kJudged,       kHalfWritten,   kTooLargeToCopy,
                           kBatchBackfilled};
+// The node that an event of kRead is about. If it is one of a new service, it tells the route.
+struct AboutNode {
+  NodeId subject = kNoNode;
+  ORRERY_FIELDS(subject, _, _, _);
+};
 // By strangler::Reason.
 constexpr std::string_view kRollbackReasons[] = {"",
                                                  "too many errors",
@@ -135,13 +140,15 @@ void RouteHistory::add(const Record& record) {
   if (index(record.node) >= areFacades_.size()) return;
   if (sides_ && (record.kind == RecordKind::event || record.kind == RecordKind::restarted)) followData(record);
   if (record.kind != RecordKind::event && areFacades_[index(record.node)]) return followFacade(record);
-  if (index(record.peer) >= laneOf_.size()) return;
-  const std::size_t route = laneOf_[index(record.peer)].value_or(lanes_.size());
+  const NodeId subject = record.as<AboutNode>().subject;
+  if (index(subject) >= laneOf_.size()) return;
+  const std::size_t route = laneOf_[index(subject)].value_or(lanes_.size());
   if (route == lanes_.size()) return;
   RouteLane& lane = lanes_[route];
   if (record.name == kJudged.id()) lane.checks.set(record.id, record);
-  if (record.name == kRolledBack.id() && static_cast<std::size_t>(record.b) < std::size(kRollbackReasons))
-    reasons_[route] = static_cast<strangler::Reason>(record.b);
+  if (const auto rollback = kRolledBack.in(record);
+      rollback && static_cast<std::size_t>(rollback->reason) < std::size(kRollbackReasons))
+    reasons_[route] = rollback->reason;
   if (!areFacades_[index(record.node)]) return;
   if (record.name == kRouteSet.id()) return setRoute(route, record);
   if (record.name == kHalfWritten.id()) return lane.halfWritten.add(record.id);
@@ -153,25 +160,25 @@ void RouteHistory::add(const Record& record) {
   if (record.name == kWronglyAnswered.id()) ++counts.wrong;
   // Nobody is hurt by a copy that fails.
   if (record.name == calls::kGaveUp.id() && lane.pieces.back().step.stage >= Stage::canary) ++counts.failed;
-  if (record.name == kCompared.id()) {
+  if (const auto answers = kCompared.in(record)) {
     ++counts.compared;
-    counts.differed += record.b != 0 ? 1 : 0;
+    counts.differed += answers->is_different ? 1 : 0;
   }
-  if (record.name == kNoiseCompared.id()) {
+  if (const auto controls = kNoiseCompared.in(record)) {
     ++counts.controls;
-    counts.noisy += record.b != 0 ? 1 : 0;
+    counts.noisy += controls->is_different ? 1 : 0;
   }
 }
 
 // The first facade that goes by a new state begins it for all: the others follow within a message's time, or are cut
 // off and go by what was before.
 void RouteHistory::setRoute(std::size_t route, const Record& record) {
-  const Step step{static_cast<Stage>(std::clamp<std::int64_t>(record.a, 0, static_cast<int>(Stage::retired))),
-                  std::clamp<std::int64_t>(record.b, 0, kAll)};
+  const auto set = kRouteSet.of(record);
+  const Step step{std::min(set.stage, Stage::retired), std::clamp<Share>(set.share, 0, kAll)};
   RouteLane& lane = lanes_[route];
   lane.adopted[record.node].set(record.id, step);
-  if (record.c <= epochs_[route]) return;
-  epochs_[route] = record.c;
+  if (set.epoch <= epochs_[route]) return;
+  epochs_[route] = set.epoch;
   if (step == lane.pieces.back().step) return;
   lane.pieces.back().to = record.time;
   lane.pieces.push_back({record.time, Instant::max(), step, record.id, step < lane.pieces.back().step,
@@ -181,11 +188,12 @@ void RouteHistory::setRoute(std::size_t route, const Record& record) {
 std::optional<std::size_t> RouteHistory::routeOfData(const Record& record, const std::optional<Commit>& write) const {
   const RoutedStores& stores = sides_->stores();
   if (write && stores.place_of(record.node) && write->entity >= 0) return stores.route_of(write->entity);
-  if ((record.name == kChangeCopied.id() || record.name == kChangeSkipped.id()) && record.a >= 0)
-    return stores.route_of(record.a);
+  if ((kChangeCopied.is(record) || kChangeSkipped.is(record)) && record.as<EntityChange>().entity >= 0)
+    return stores.route_of(record.as<EntityChange>().entity);
   if (record.name == store::kPartCopied.id() || record.name == kBatchBackfilled.id())
-    return static_cast<std::size_t>(record.c);
-  if (record.name == kBackfilled.id() || record.name == kRouteSet.id()) return stores.route_to(record.peer);
+    return static_cast<std::size_t>(record.as<store::CopyProgress>().route);
+  if (const auto backfill = kBackfilled.in(record)) return stores.route_to(backfill->service);
+  if (const auto set = kRouteSet.in(record)) return stores.route_to(set->service);
   return std::nullopt;
 }
 
@@ -194,7 +202,7 @@ void RouteHistory::followData(const Record& record) {
   if (!areFacades_[index(record.node)] && !captures_.contains(record.node) && !sides_->stores().place_of(record.node))
     return;
   sides_->follow(record);
-  if (record.kind == RecordKind::restarted && record.a == 0)
+  if (record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk)
     for (std::size_t route = 0; route < data_.size(); ++route) {
       for (const std::int64_t entity : sides_->entities(route)) compare(entity);
       keepData(route, record.time);
@@ -204,10 +212,12 @@ void RouteHistory::followData(const Record& record) {
   if (!route || *route >= data_.size()) return;
   Data& data = data_[*route];
   if (write) compare(write->entity);
-  if (record.name == kChangeCopied.id() || record.name == kChangeSkipped.id()) compare(record.a);
-  if (record.name == store::kPartCopied.id() || record.name == kBatchBackfilled.id())
-    data.copied = static_cast<double>(record.a) / static_cast<double>(record.b);
-  if (record.name == kRouteSet.id()) data.isRetired = record.a == static_cast<std::int64_t>(Stage::retired);
+  if (kChangeCopied.is(record) || kChangeSkipped.is(record)) compare(record.as<EntityChange>().entity);
+  if (record.name == store::kPartCopied.id() || record.name == kBatchBackfilled.id()) {
+    const auto progress = record.as<store::CopyProgress>();
+    data.copied = static_cast<double>(progress.copied) / static_cast<double>(progress.total);
+  }
+  if (const auto set = kRouteSet.in(record)) data.isRetired = set->stage == Stage::retired;
   if (record.name == kBackfilled.id()) {
     data.copied = 1;
     for (const std::int64_t entity : sides_->entities(*route)) compare(entity);

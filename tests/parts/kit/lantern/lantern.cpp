@@ -15,7 +15,11 @@ constexpr Field kLight{"light", ValueType::name, kLightWords};
 // a: how often it was lit before.
 constexpr DomainEvent kLit{"lantern_lit", Tone::serving, Weight::story, "is lit for the time after {a}"};
 // a: how long it burnt, in nanoseconds.
-constexpr DomainEvent kWentOut{"lantern_went_out", Tone::down, Weight::story, "goes out"};
+struct WentOut {
+  Duration burnt = {};
+  ORRERY_FIELDS(_, burnt, _, _);
+};
+constexpr EventOf<WentOut> kWentOut{"lantern_went_out", Tone::down, Weight::story, "goes out"};
 
 class Lantern final : public Node {
  public:
@@ -24,7 +28,7 @@ class Lantern final : public Node {
   void on_message(Context&, const Envelope&) override {}
   void on_timer(Context& ctx, TimerId) override {
     if (is_lit_) {
-      ctx.record(kWentOut, kNoNode, burns_.nanoseconds());
+      ctx.record(kWentOut, {.burnt = burns_});
       return put_out(ctx);
     }
     is_lit_ = true;
@@ -94,7 +98,7 @@ constexpr Metric kMetrics[] = {{.name = "times_lit",
                                 .unit = MetricUnit::duration,
                                 .form = MetricForm::histogram,
                                 .help = "how long lanterns burnt, each time that one went out",
-                                .samples = {kWentOut, &Record::a},
+                                .samples = sampled<&WentOut::burnt>(kWentOut),
                                 .summary = "p50"}};
 constexpr MetricFamily kFamily{"lanterns", [](const NodeKind& kind) { return kind.name == "lantern"; }, kMetrics};
 
