@@ -139,7 +139,7 @@ def duplicate_types(sources):
                 namespaces.append(opened[1] or path)
             elif line.startswith("}  // namespace") and namespaces:
                 namespaces.pop()
-            elif defined := re.match(r"(?:class|struct|enum class) (\w+)(?: final)? [:{]", line):
+            elif defined := re.match(r"(?:class|struct|enum class) (\w+)(?: final)? (?!: [\w:]+;)[:{]", line):
                 name = "::".join(namespaces + [defined[1]])
                 if homes.setdefault(name, path) != path:
                     yield f"{name} is defined in {homes[name]} and in {path}"

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "parts/kit/node_kind.h"
+
 namespace orrery {
 
 namespace {
@@ -28,6 +30,7 @@ std::string topic_clash(const GroupSpec& consumer) {
   if (dead_letters && (dead_letters == source || dead_letters == results))
     return fmt::format("dead_letters_to must name a different topic from {}",
                        dead_letters == source ? "subscribes_to" : "publishes_to");
+  if (is_view(*consumer.kind)) return {};  // it makes its calls for queries, and not for messages
   for (const Link& link : consumer.links)
     if (link.call != nullptr && topic_name(link) == source)
       return fmt::format(

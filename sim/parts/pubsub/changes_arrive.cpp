@@ -106,6 +106,10 @@ void ChangesArrive::follow_work(const Record& record, std::size_t instance) {
   std::optional<Instant>& behind_since = behind_since_[instance];
   if (record.kind == RecordKind::restarted) behind_since.reset();
   if (record.kind != RecordKind::state) return;
+  if (record.name == pubsub::kMembership.id()) {
+    joining_.erase(record.node);
+    if (record.as<records::State>().value == pubsub::kJoining.value()) joining_.insert(record.node);
+  }
   const bool is_backlog = record.name == kBehind.name.id() || record.name == pubsub::kLag.name.id();
   knows_backlog_ = knows_backlog_ || is_backlog;
   if (is_backlog || record.name == pubsub::kHeld.name.id())
@@ -167,7 +171,7 @@ void ChangesArrive::read(const DataReport& report) {
     exercise();
     violate(latest_, fmt::format("{} never reached {}{}", changes_text(lost),
                                  effect_ == ConsumerRole::Effect::relay ? "the topic of " : "", group_));
-  } else if (stalled > 0 && state == PathHealth::State::recovering) {
+  } else if (stalled > 0 && state == PathHealth::State::recovering && joining_.empty()) {
     doubt(latest_,
           fmt::format("{} did not move after the faults ended, but a timeout on the way may still be running; a "
                       "longer run decides whether they are lost",

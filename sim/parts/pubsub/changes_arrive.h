@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "parts/kit/checked_nodes.h"
@@ -58,6 +59,7 @@ class ChangesArrive final : public DataChecker {
   std::vector<std::optional<Instant>> behind_since_;  // by instance
   Instant active_;                                    // the time of the instances' latest Record
   std::int64_t open_calls_ = 0;
+  std::set<NodeId> joining_;    // the instances that wait for a rebalance
   bool knows_backlog_ = false;  // otherwise the source keeps it, with the events that wait for a redelivery
   bool has_met_poison_ = false;
   bool is_stuck_ = false;        // for good

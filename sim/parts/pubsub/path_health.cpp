@@ -5,6 +5,7 @@
 #include "engine/faults/fault.h"
 #include "parts/data/log_capture.h"
 #include "parts/deployment/deployment_events.h"
+#include "parts/events/failure_policy.h"
 #include "parts/kit/node_kind.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/handout_events.h"
@@ -62,7 +63,9 @@ PathHealth::PathHealth(const EventPath& path, const ParameterValues& consumer, c
   }
   down_ = nodes_;
   timeout_ += backoff_;
-  if (consumer.has("on_failure") && consumer.word("on_failure") == "block") backoff_ = kUntilRestart;
+  if (consumer.has(FailurePolicy::kOnFailure.path) &&
+      FailurePolicy::of(consumer).exhausted == FailurePolicy::Action::block)
+    backoff_ = kUntilRestart;
 }
 
 void PathHealth::add_delays(const ParameterValues& values) {
@@ -80,7 +83,9 @@ void PathHealth::add_timeouts(const ParameterValues& values) {
     if (path.ends_with("timeout") || path.ends_with("deadline") || path == "session" || path == "lock" ||
         path == "extension_min")
       timeout_ = std::max(timeout_, length_of(values, path));
-    if (path.ends_with("retry_backoff")) backoff_ = std::max(backoff_, length_of(values, path));
+    // A view retries only a poison event, and no backoff releases that.
+    if (path.ends_with("retry_backoff") && !path.starts_with("projection."))
+      backoff_ = std::max(backoff_, length_of(values, path));
   }
 }
 

@@ -37,7 +37,8 @@ bool records_any(const NodeKind& kind, const CountedEvents& events) {
 
 // An MQTT client only receives messages, so it has no work to finish. A change capture has no single source.
 bool has_unfinished_work(const NodeKind& kind) {
-  return effect_of(kind) != ConsumerRole::Effect::none && kind.parameters->find("subscribes_to") != nullptr;
+  return effect_of(kind) != ConsumerRole::Effect::none &&
+         std::ranges::count(*kind.parameters, LinkType::reads, &Parameter::link) > 0;
 }
 
 // The unfinished work of all consumers of a system.

@@ -237,6 +237,11 @@ class SpanConverter {
     failing_.emplace(record.cause, &serving);
   }
 
+  bool relays(NodeId node) const {
+    const NodeKind* kind = find_node_kind(file_.info().nodes[index(node)].kind);
+    return kind != nullptr && effect_of(*kind) == ConsumerRole::Effect::relay;
+  }
+
   void read_consumer_event(const Record& record) {
     const auto is_open = [](const SpanDraft& span) { return span.role == Role::processing && span.is_open(); };
     const Span processing{Role::processing, record.node};
@@ -262,7 +267,7 @@ class SpanConverter {
                       : &begin(processing, producer != producers_.end() ? producer->second : nullptr, record.a);
     } else if (record.name == name_id("projected")) {
       apply_version(record.b, record.c);
-    } else if (is_unnamed_end && file_.info().nodes[index(record.node)].kind == "relay") {
+    } else if (is_unnamed_end && relays(record.node)) {
       apply_version(record.c, record.b);
     } else if (is_among(record, kProcessingEnds)) {
       SpanDraft* open = is_unnamed_end ? subject() : drafts_.latest(record.node, record.a, is_open);

@@ -2,7 +2,7 @@
 import suite
 from harness import ProgramTest
 
-SCENARIOS = ["publish-subscribe/poison-message", "leader-election/first-election", "cqrs/first-stale-read",
+SCENARIOS = ["publish-subscribe/first-fan-out", "leader-election/first-election", "cqrs/first-stale-read",
              "event-sourcing/first-replay", "circuit-breaker/first-trip", "ambassador/first-retry",
              "sharding/first-rebalance", "strangler-fig/first-migration"]
 

@@ -96,7 +96,7 @@ Convention as_attempt(const Span& attempt, std::string_view operation, const Tra
 Convention as_event(std::string_view event, const TracedNode& consumer) {
   Convention span = as_message(OtlpKind::consumer, consumer.reads);
   span.attributes.add("messaging.consumer.group.name", consumer.service);
-  span.attributes.add("orrery.event", event);
+  if (!event.empty()) span.attributes.add("orrery.event", event);
   return span;
 }
 

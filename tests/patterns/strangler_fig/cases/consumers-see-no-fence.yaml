@@ -23,4 +23,4 @@ expect:
   - { metric: requests, of: smtp, is: 0 }
   - { metric: changes_relayed, of: poller and tailer, is: 0 }
   - { metric: unrelayed_changes, of: poller and tailer, is: 0 }
-  - { metric: unfinished_age, statistic: max, of: mailer, is: 0s }
+  - { metric: unfinished_age, stat: max, of: mailer, is: 0s }
