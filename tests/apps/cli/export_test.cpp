@@ -121,7 +121,8 @@ TEST_CASE("an export that fails leaves nothing behind (long)", "[export]") {
   std::ofstream(run.directory.file("there.jsonl")) << "old";
   const auto size = fs::file_size(whole);
   int failed_midway = 0;
-  for (std::uintmax_t at = 4096; at + 512 < size; at += size / 23) {
+  // SQLite notices damage at the start of a page.
+  for (std::uintmax_t at = 4096; at + 512 < size; at += 4096 * (size / 4096 / 40 + 1)) {
     fs::copy_file(whole, run.run, fs::copy_options::overwrite_existing);
     std::fstream file(run.run, std::ios::in | std::ios::out | std::ios::binary);
     file.seekp(static_cast<std::streamoff>(at));

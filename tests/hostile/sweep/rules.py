@@ -167,7 +167,7 @@ RULES = [
     Rule("`start_from: latest` before the first committed offset",
          f"at-least-once-delivery exactly-once-delivery {EVENTS}",
          lambda f: f.has("consumer", "start_from", None, "latest")),
-    Rule("`retention` deletes unread messages", EVENTS, lambda f: f.has("broker", "retention")),
+    Rule("`retention` deletes unread messages", EVENTS, lambda f: f.has("broker subscriber", "retention")),
     Rule("`acks: leader` or `none`, then a change of the partition leader", ARRIVAL,
          lambda f: f.has("*", "acks", "leader", "none") and f.has_several("broker") and f.hit("broker controller")),
     Rule("With `acks: none`, a publisher learns of a new partition leader only after `metadata_age`", "recovery",
