@@ -14,6 +14,9 @@ namespace orrery {
 
 using namespace calls;
 
+// NOLINTBEGIN(bugprone-unchecked-optional-access): a caller with an open call has its hosts, and a counted retry has
+// its budget.
+
 // nginx 1.22.1, ngx_http_upstream_finalize_request: the server is released as after a success.
 void Caller::cancel_attempt(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
@@ -146,7 +149,9 @@ void Caller::give_up(Context& ctx, std::uint32_t slot) {
   CallEnd substitute{.is_ok = true, .attempts = call.attempt, .result = kept ? kept->value : Result()};
   // The owner may need to know the error response that the fallback hides.
   if (call.answered_by != kNoNode) substitute.failure = call.failure;
-  end(ctx, slot, std::move(substitute));
+  end(ctx, slot, std::move(substitute));  // NOLINT(performance-move-const-arg): end() takes an rvalue
 }
+
+// NOLINTEND(bugprone-unchecked-optional-access)
 
 }  // namespace orrery

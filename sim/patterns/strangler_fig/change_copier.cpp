@@ -254,6 +254,7 @@ void ChangeCopier::apply(Context& ctx, Slot slot) {
 
 void ChangeCopier::on_call_end(Context& ctx, std::int64_t key, const CallEnd& end) {
   OpenKey& open = open_.at(key);
+  // NOLINTNEXTLINE(bugprone-unchecked-optional-access): a key with an open call has its slot.
   const Slot slot = *std::exchange(open.calling, std::nullopt);
   Change& change = open.changes.front();
   const StoredEvent& event = event_of(change);

@@ -54,6 +54,7 @@ void Facade::adopt(Context& ctx, const std::vector<Route>& routes) {
   if (!is_new) return;
   declare_mirrors(ctx);
   std::vector<Route> kept;
+  kept.reserve(routes.size());
   for (std::size_t route = 0; route < routes.size(); ++route) kept.push_back(map_[route]);
   ctx.storage().write(kMapCell, std::move(kept), kDefaultWireSize);
   ctx.storage().sync();

@@ -45,6 +45,7 @@ void Facade::end_copy(Context& ctx, const Request& request) {
   }
 }
 
+// NOLINTBEGIN(bugprone-unchecked-optional-access): all calls of the request have ended.
 void Facade::compare(Context& ctx, const Request& request) {
   RouteFigures& seen = seen_[request.route];
   const CallEnd& answered = *request.ends[kMain];
@@ -64,5 +65,6 @@ void Facade::compare(Context& ctx, const Request& request) {
   seen.noise.add(is_noisy);
   tell(ctx, kNoiseCompared, request, is_noisy);
 }
+// NOLINTEND(bugprone-unchecked-optional-access)
 
 }  // namespace orrery::strangler
