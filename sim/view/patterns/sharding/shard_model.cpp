@@ -134,24 +134,25 @@ bool ShardModel::follow(const Record& record) {
 // With a salted hash, only a shard's record of a write tells the position of a key.
 bool ShardModel::follow_request(const Record& record) {
   const bool is_write = record.name == sharding::kStored.id();
-  const auto sent = calls::kAttempted.in(record);
-  if (sent && sent->attempt == 1 && diagrams::contains(store, sent->next))
-    first_attempts_.set(record.id, {record.time, sent->next});
-  if (is_write != is_salted || !diagrams::contains(store, is_write ? record.node : sent->next)) return false;
+  const bool is_sent = calls::kAttempted.is(record);
+  const auto sent = calls::kAttempted.of(record);
+  if (is_sent && sent.attempt == 1 && diagrams::contains(store, sent.next))
+    first_attempts_.set(record.id, {record.time, sent.next});
+  if (is_write != is_salted || !diagrams::contains(store, is_write ? record.node : sent.next)) return false;
   if (!request_.is_empty() && record.time - sampled_.time < sample_period_) {
-    if (sent && record.cause == sampled_.cause && sent->operation == calls::kAttempted.of(sampled_).operation)
-      request_.change(record.id).asked.insert(sent->next);
+    if (is_sent && record.cause == sampled_.cause && sent.operation == calls::kAttempted.of(sampled_).operation)
+      request_.change(record.id).asked.insert(sent.next);
     return false;
   }
   if (is_write) {
     const auto stored = sharding::kStored.of(record);
     request_.set(record.id, {kNoName, {stored.key, stored.position}, record});
   } else {
-    const auto invoked = invoked_.find(sent->operation);
+    const auto invoked = invoked_.find(sent.operation);
     if (invoked == invoked_.end()) return false;
     const auto [operation, key] = invoked->second;
     if (operation == store_operations::kCount.id() || operation == client_history::kCreate.id()) return false;
-    request_.set(record.id, {operation, {key, position_of(key).value_or(0)}, record, {sent->next}});
+    request_.set(record.id, {operation, {key, position_of(key).value_or(0)}, record, {sent.next}});
   }
   sampled_ = record;
   return true;
