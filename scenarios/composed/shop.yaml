@@ -112,7 +112,8 @@ variants:
 
 expect:
   - { invariants: all }
-  - { invariants: end-to-end }
+  - { invariants: no-lost-writes }
+  - { invariants: no-duplicate-writes, of: relay and page, variant: quiet-day }
   - { metric: fallbacks, of: monolith and orders, variant: sale, at_least: 500 }
   - { metric: ranges_moved, of: directory, variant: shard-move, at_least: 2 }
   - { metric: new_share, of: facade, variant: quiet-day, at_least: 10% }

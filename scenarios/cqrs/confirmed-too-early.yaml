@@ -32,7 +32,7 @@ faults:
 
 expect:
   - { invariants: confirmed-is-checkpointed, is: violated, variant: published }
-  - { invariants: all-relayed, is: violated, variant: published }
+  - { invariants: no-lost-writes, of: capture, is: violated, variant: published }
   - { invariants: all, variant: saved }
   - { metric: truncated_log_reads, of: capture, at_least: 5, variant: published }
   - { metric: truncated_log_reads, of: capture, is: 0, variant: saved }

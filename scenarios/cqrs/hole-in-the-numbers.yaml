@@ -40,6 +40,6 @@ knobs:
 
 expect:
   - { invariants: view-matches-source, is: violated, variant: skips }
-  - { invariants: all-projected, is: violated, variant: skips }
+  - { invariants: no-lost-writes, of: page, is: violated, variant: skips }
   - { invariants: all, variant: waits }
   - { metric: changes_applied, of: page, variant: skips, at_most: 0.95 times waits }

@@ -36,7 +36,7 @@ variants:
   - { id: slot-copied, title: The standby copies the slot, set: { system.orders.slots.failover: true } }
 
 expect:
-  - { invariants: all-relayed, is: violated, variant: slot-lost }
+  - { invariants: no-lost-writes, of: capture, is: violated, variant: slot-lost }
   - { invariants: all, variant: snapshot }
   - { invariants: all, variant: slot-copied }
   - { metric: commits_lost, of: orders, is: 0 }

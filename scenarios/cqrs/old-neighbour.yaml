@@ -28,6 +28,6 @@ knobs:
   - { path: system.stock.service_time, label: Transaction duration, values: [uniform 10ms..30ms, uniform 500ms..700ms, uniform 1100ms..1300ms] }
 
 expect:
-  - { invariants: all-projected, is: violated, variant: writer }
+  - { invariants: no-lost-writes, of: page, is: violated, variant: writer }
   - { invariants: all, variant: reader }
   - { metric: changes_applied, of: page, variant: writer, at_most: 0.9 times reader }

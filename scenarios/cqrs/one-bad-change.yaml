@@ -25,6 +25,6 @@ variants:
   - { id: skips, title: Skip the event, set: { system.page.projection.on_failure: skip } }
 
 expect:
-  - { invariants: all-projected, is: violated }
+  - { invariants: no-lost-writes, of: page, is: violated }
   - { metric: stale_reads, of: visitor, at_least: 80%, variant: stops }
   - { metric: stale_reads, of: visitor, at_most: 5%, variant: skips }

@@ -34,6 +34,6 @@ faults:
   - { id: stands-still, every: 3s, pause: shop-1, for: 1s }
 
 expect:
-  - { invariants: commands-once, is: violated, variant: any }
+  - { invariants: no-duplicate-writes, is: violated, variant: any }
   - { invariants: all, variant: version }
 

@@ -36,7 +36,7 @@ faults:
   - { id: a-counter-dies, every: 2s, crash: any bank, for: 500ms }
 
 expect:
-  - { invariants: commands-once, is: violated, variant: fresh }
+  - { invariants: no-duplicate-writes, is: violated, variant: fresh }
   - { invariants: all, variant: command }
   - { metric: success_rate, of: terminal, at_least: 99%, variant: command }
   - { metric: commands_recognised, of: bank, at_least: 3, variant: command }

@@ -25,6 +25,6 @@ variants:
   - { id: now, title: Start from latest, set: { system.letters.start_from: latest } }
 
 expect:
-  - { invariants: effects-once, is: violated, variant: first }
+  - { invariants: no-old-events, is: violated, variant: first }
   - { invariants: all, variant: now }
   - { metric: events_handled, of: letters, variant: first, at_least: 3 times now }

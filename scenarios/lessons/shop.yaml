@@ -71,7 +71,7 @@ moments:
   waiting: { response: place, after: crash, before: crash.end, where: { outcome: ok } }
   last-waiting: { response: place, after: crash, before: crash.end, where: { outcome: ok }, nth: last }
   recovered: { event: projected, after: crash.end, where: { b: "<= {last-waiting.key}" } }
-  all-projected: { event: projected, where: { b: "{last-waiting.key}" } }
+  last-projected: { event: projected, where: { b: "{last-waiting.key}" } }
 
 steps:
   - title: A whole business
@@ -301,7 +301,7 @@ steps:
         - "{count waiting}"
         - { text: "{count waiting * 2}", feedback: "The relay had published none of them, so none is repeated." }
       answer: "{count recovered}"
-      reveal: all-projected
+      reveal: last-projected
       figures: { Delayed orders on the page: "{count recovered} of {count waiting}" }
       explanation: >-
         The events wait in the log, and the relay resumes from its saved position. The page ignores any older event that

@@ -5,9 +5,8 @@
 namespace orrery {
 
 std::span<const std::string_view> loss_invariants() {
-  static constexpr std::string_view kNames[] = {
-      "linearizability", "quorum-reads", "commands-once", "both-sides-agree",    "all-projected",
-      "all-relayed",     "all-handled",  "end-to-end",    "view-matches-source", "at-least-once-delivery"};
+  static constexpr std::string_view kNames[] = {"no-lost-writes", "linearizability", "quorum-reads", "both-sides-agree",
+                                                "view-matches-source"};
   return kNames;
 }
 
@@ -22,10 +21,7 @@ std::span<const std::string_view> difference_metrics() {
   return kNames;
 }
 
-std::span<const std::string_view> once_invariants() {
-  static constexpr std::string_view kNames[] = {"no-duplicate-writes", "exactly-once", "commands-once"};
-  return kNames;
-}
+std::string_view once_invariant() { return "exactly-once"; }
 
 std::string_view cause_of_invariant(std::string_view invariant) {
   return invariant == "view-matches-source" ? "entity-order" : "";

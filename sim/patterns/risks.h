@@ -14,8 +14,8 @@ std::span<const std::string_view> loss_metrics();
 // The same for keys that differ from their source.
 std::span<const std::string_view> difference_invariants();
 std::span<const std::string_view> difference_metrics();
-// These say that their group applies no write twice.
-std::span<const std::string_view> once_invariants();
+// A protocol's own promise that it executes no request twice.
+std::string_view once_invariant();
 // The writes of a deposed leader.
 std::string_view stale_write_metric();
 std::string_view stale_write_invariant();

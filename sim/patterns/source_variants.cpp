@@ -16,7 +16,7 @@
 #include "parts/events/event_sourcing_events.h"
 #include "parts/events/topic_links.h"
 #include "parts/pubsub/broker_events.h"
-#include "parts/pubsub/changes_arrive.h"
+#include "parts/pubsub/stalled_changes.h"
 #include "patterns/registry.h"
 
 namespace orrery {
@@ -63,7 +63,7 @@ NodeKind for_other_sources(NodeKind kind, std::string_view own_broker) {
   kind.make = [](const ParameterValues& values) { return std::make_unique<Consumer>(values, make_reader_inbox); };
   kind.make_checkers = [](const CheckedGroup& group) {
     std::vector<std::unique_ptr<Checker>> checkers;
-    checkers.push_back(std::make_unique<ChangesArrive>(group));
+    checkers.push_back(std::make_unique<StalledChanges>(group));
     return checkers;
   };
   kind.contradiction = Consumer::contradiction;

@@ -7,6 +7,7 @@
 
 #include "base/core/check.h"
 #include "base/core/value_text.h"
+#include "run/invariant_scope.h"
 
 namespace orrery {
 
@@ -51,7 +52,7 @@ Bounds bounds_with(const Expectation& expectation, const ReadOne& read_one) {
 std::string claim_text(const Expectation& expectation) {
   if (expectation.kind == ExpectationKind::invariants)
     return expectation.subject == "all" ? "all invariants"
-                                        : fmt::format("invariant {}{}", expectation.subject,
+                                        : fmt::format("invariant {}{}", scoped_name(expectation),
                                                       expectation.is ? fmt::format(" is {}", *expectation.is) : "");
   std::string text = expectation.subject;
   if (!expectation.statistic.empty()) text = fmt::format("{} {}", expectation.statistic, text);

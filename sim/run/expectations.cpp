@@ -13,6 +13,7 @@
 #include "patterns/registry.h"
 #include "run/bounds.h"
 #include "run/expectation_text.h"
+#include "run/invariant_scope.h"
 #include "run/watch_event.h"
 #include "run/watch_state.h"
 
@@ -70,7 +71,8 @@ Finding find_violation(const InvariantFinding& invariant) {
 }
 
 bool is_about(const Expectation& expectation, const InvariantFinding& invariant) {
-  return expectation.subject == "all" ? !invariant.breach_is_expected : invariant.name == expectation.subject;
+  if (expectation.subject != "all") return invariant.name == scoped_name(expectation);
+  return !invariant.breach_is_expected && !invariant.name.contains(" of ");
 }
 
 Finding find_invariants(const Expectation& expectation, const std::vector<InvariantFinding>& invariants) {

@@ -3,11 +3,9 @@
 #include <algorithm>
 #include <tuple>
 
-#include "parts/kit/no_lost_writes.h"
 #include "parts/kit/node_kind.h"
 #include "parts/kit/store_operations.h"
 #include "patterns/risks.h"
-#include "run/data_verdict.h"
 #include "run/findings/incident.h"
 #include "run/findings/paths.h"
 #include "run/findings/text.h"
@@ -94,11 +92,9 @@ bool stage_accepts(const HarmName& name, const SystemGraph& system) {
 bool can_violate(SevereHarm harm, const std::string& invariant) {
   const bool is_of_copies = invariant == kCopiesAgree || is_among(difference_invariants(), invariant);
   switch (harm) {
-    case SevereHarm::lost_writes:
-      return invariant == NoLostWrites({}).name() || invariant == kCopiesAgree ||
-             is_among(loss_invariants(), invariant);
+    case SevereHarm::lost_writes: return invariant == kCopiesAgree || is_among(loss_invariants(), invariant);
     case SevereHarm::repeated_effects:
-      return invariant == kEffectsOnce || invariant == "linearizability" || is_among(once_invariants(), invariant);
+      return invariant == kNoDuplicateWrites || invariant == "linearizability" || invariant == once_invariant();
     case SevereHarm::half_done_operations: return invariant == kAllOrUndone;
     case SevereHarm::wrong_data: return is_of_copies && invariant != stale_write_invariant();
     case SevereHarm::stale_writes: return invariant == stale_write_invariant();
@@ -118,9 +114,11 @@ void judge_harms(const Scenario& scenario, const Invariants& invariants, std::sp
       harm.status = RunHarm::Status::accepted;
   // An expected violation allows the harm that causes it. The ledger has more exact rules for losses and differences.
   for (const InvariantFinding& invariant : result.invariants)
-    if (invariant.breach_count > 0 && expects_invariant(scenario, invariant.name, true))
+    if (invariant.breach_count > 0)
       for (RunHarm* harm : harms_behind(invariant, invariants, system, result))
-        if (harm->metric != "data_lost" && harm->metric != "data_differing") harm->status = RunHarm::Status::accepted;
+        if (harm->metric != "data_lost" && harm->metric != "data_differing" &&
+            expects_violation_at(scenario, invariant.name, *system.find(harm->name.subject)))
+          harm->status = RunHarm::Status::accepted;
   for (InvariantFinding& invariant : result.invariants) {
     if (invariant.breach_count == 0) continue;
     const std::vector<RunHarm*> behind = harms_behind(invariant, invariants, system, result);

@@ -34,7 +34,7 @@ Invariants::Invariants(const Scenario& scenario) : scenario_(scenario), bundles_
 
 void Invariants::make_bundle(GroupChecks checks) {
   auto& [group, observers, checkers, omitted] = checks;
-  omitted_.insert(omitted_.end(), omitted.begin(), omitted.end());
+  for (OmittedInvariant& one : omitted) omitted_.emplace_back(&spec_of(*group.values), std::move(one));
   if (checkers.empty()) return;
   const auto position = static_cast<std::uint32_t>(bundles_.size());
   Bundle& bundle = bundles_.emplace_back();
@@ -118,27 +118,26 @@ std::vector<const GroupSpec*> Invariants::groups_violating(std::string_view inva
   return groups;
 }
 
-std::vector<InvariantFinding> Invariants::findings() const {
+std::vector<InvariantFinding> Invariants::findings(const InvariantScope& scope) const {
   std::vector<InvariantFinding> findings;
-  const auto breach_is_expected = [&](std::string_view name) {
-    return std::any_of(scenario_.expectations.begin(), scenario_.expectations.end(), [&](const Expectation& expected) {
-      return expected.kind == ExpectationKind::invariants && expected.subject == name && expected.is == kViolated &&
-             (expected.variant.empty() || expected.variant == scenario_.variant);
-    });
-  };
   const auto follows_from_expected = [&](std::string_view name) {
     const std::string_view cause = cause_of_invariant(name);
-    if (cause.empty() || !breach_is_expected(cause)) return false;
+    if (cause.empty()) return false;
     const std::vector<const GroupSpec*> groups = groups_violating(name);
-    return !groups.empty() && std::ranges::includes(groups_violating(cause), groups);
+    const auto is_expected = [&](const GroupSpec* group) { return expects_violation_at(scenario_, cause, *group); };
+    return !groups.empty() && std::ranges::all_of(groups, is_expected) &&
+           std::ranges::includes(groups_violating(cause), groups);
   };
   const auto finding_of = [&](const std::string& name, const std::string& claim) {
     auto finding = std::ranges::find(findings, name, &InvariantFinding::name);
     if (finding == findings.end()) finding = findings.insert(findings.end(), {name, claim, 0, {}, 0});
-    finding->breach_is_expected = breach_is_expected(name) || follows_from_expected(name);
+    finding->breach_is_expected = expects_invariant(scenario_, name, true) || follows_from_expected(name);
     return finding;
   };
-  for (const auto& checker : checkers_) {
+  std::vector<const Checker*> checkers;
+  for (const Bundle& bundle : bundles_)
+    if (!scope || scope(*bundle.group)) checkers.insert(checkers.end(), bundle.checkers.begin(), bundle.checkers.end());
+  for (const Checker* checker : checkers) {
     const auto finding = finding_of(checker->name(), checker->claim());
     finding->exercised += checker->exercised();
     finding->breach_count += checker->violations().size();
@@ -150,7 +149,8 @@ std::vector<InvariantFinding> Invariants::findings() const {
       if (finding->doubts.size() < kBreachesKept)
         finding->doubts.push_back({doubt.time, node_name(doubt.node), doubt.text, doubt.record});
   }
-  for (const OmittedInvariant& omitted : omitted_) {
+  for (const auto& [group, omitted] : omitted_) {
+    if (scope && !scope(*group)) continue;
     const auto finding = finding_of(omitted.name, omitted.claim);
     if (omitted.is_promised) {
       ++finding->doubt_count;

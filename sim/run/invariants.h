@@ -9,6 +9,7 @@
 #include "parts/kit/checked_nodes.h"
 #include "parts/kit/checker.h"
 #include "run/expectations.h"
+#include "run/invariant_scope.h"
 #include "scenario/checks/group_checks.h"
 #include "scenario/scenario.h"
 
@@ -29,7 +30,7 @@ class Invariants final : public Sink {
 
   const std::vector<std::unique_ptr<Checker>>& checkers() const { return checkers_; }
   // What checkers of one name found in several groups is one finding. Once the run is over.
-  std::vector<InvariantFinding> findings() const;
+  std::vector<InvariantFinding> findings(const InvariantScope& scope = {}) const;
   std::vector<const GroupSpec*> groups_checking(std::string_view invariant) const;
   std::vector<const GroupSpec*> groups_violating(std::string_view invariant) const;
 
@@ -53,7 +54,7 @@ class Invariants final : public Sink {
   const Scenario& scenario_;
   std::vector<std::unique_ptr<Checker>> checkers_;
   std::vector<Bundle> bundles_;
-  std::vector<OmittedInvariant> omitted_;
+  std::vector<std::pair<const GroupSpec*, OmittedInvariant>> omitted_;
   bool reads_traffic_ = false;                          // any of them
   std::vector<std::vector<std::uint32_t>> bundles_of_;  // by node: positions in bundles_
 };

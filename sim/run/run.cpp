@@ -316,8 +316,8 @@ class Judgement {
     const std::size_t of_harms = expectations_.queries().size() + measures_.queries().size();
     const HarmWatch::Answers answers{metrics_, of_harms, bounds};
     result.harms = harms_.harms(answers, declined, result.end.since_start());
-    add_findings(scenario_, invariants_, harms_.allowing_bounds(answers), result);
-    result.expectations = expectations_.findings(metrics_, 0, result.invariants);
+    const auto invariants = add_findings(scenario_, invariants_, harms_.allowing_bounds(answers), result);
+    result.expectations = expectations_.findings(metrics_, 0, invariants);
     result.compared = expectations_.compared(metrics_, 0);
     const std::size_t of_summary = of_harms + harms_.queries().size();
     result.metrics = summary_findings(summary_, metrics_, of_summary);

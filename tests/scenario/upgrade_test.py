@@ -136,7 +136,7 @@ goals: [{ label: utilisation, metric: <utilisation|utilization> }, <nothing-lost
 stages:
   - set: { system.log.<copies|replication_factor>: 2 }
     faults: [{ at: 1s, <give-up-shard|abandon-shard>: map, if_group: map }]
-    accept: [violations of <all-shown|all-projected>]
+    accept: [violations of <all-shown|no-lost-writes>]
 """
 PARTS = """orrery: <1|2>
 system:

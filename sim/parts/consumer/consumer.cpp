@@ -111,9 +111,10 @@ void Consumer::follow_election(Context& ctx) {
   inbox_->start(ctx, resume_from({}));
   loop_.use(inbox_.get());
   subscription_ = inbox_->subscription(ctx);
-  has_results_ = spec_of(values_).linked(LinkType::publishes) != nullptr && !inbox_->is_transactional();
+  has_results_ = spec_of(values_).linked(LinkType::publishes) != nullptr && !inbox_->custody().is_transactional;
   if (has_results_) results_ = std::make_unique<ResultWriter>(ctx, values_, static_cast<ResultWriter::Owner&>(*this));
-  if (!dead_letters_ && !inbox_->source_gives_up()) dead_letters_ = DeadLetterWriter::start(ctx, values_, loop_);
+  if (!dead_letters_ && !inbox_->custody().source_gives_up)
+    dead_letters_ = DeadLetterWriter::start(ctx, values_, loop_);
 }
 
 void Consumer::settle(Context& ctx) {

@@ -2,8 +2,7 @@
 
 #include <utility>
 
-#include "parts/calls/spans.h"
-#include "parts/events/consumer_events.h"
+#include "base/core/check.h"
 #include "parts/protocol/stretched.h"
 #include "parts/protocol/timer_key.h"
 
@@ -31,7 +30,7 @@ void ConsumerLoop::take_work(Context& ctx) {
     }
     const Slot slot = free_slots_.back();
     free_slots_.pop_back();
-    jobs_[slot].taken = std::move(*next);
+    jobs_[slot].report = WorkReport(std::move(*next));
     jobs_[slot].attempts = {};
     begin(ctx, slot);
   }
@@ -39,15 +38,10 @@ void ConsumerLoop::take_work(Context& ctx) {
 
 void ConsumerLoop::begin(Context& ctx, Slot slot) {
   Job& job = jobs_[slot];
-  StoredEvent& event = job.taken.event;
-  ctx.record(consuming::kMessageBegun, {.client = event.origin.client,
-                                        .operation = event.origin.operation,
-                                        .number = job.taken.number,
-                                        .behind = job.taken.behind});
-  if (job.taken.follows_dead_letter) return set_aside(ctx, slot);
+  job.report.begin(ctx);
+  if (taken(slot).follows_dead_letter) return set_aside(ctx, slot);
   enter(slot, Stage::working);
-  spans::begin_processing(ctx, event);
-  job.has_span = true;
+  const StoredEvent& event = taken(slot).event;
   const FailurePolicy& policy = rules_.failure;
   const Duration time = policy.poison_time && policy.is_poison(event.key)
                             ? *policy.poison_time
@@ -71,51 +65,19 @@ bool ConsumerLoop::on_timer(Context& ctx, TimerId timer) {
   return true;
 }
 
-void ConsumerLoop::end_processing(Context& ctx, Slot slot, Span::End end) {
-  if (std::exchange(jobs_[slot].has_span, false)) spans::end_processing(ctx, jobs_[slot].taken.event, end);
-}
-
 void ConsumerLoop::pend(Context& ctx, Slot slot) {
   enter(slot, Stage::pending);
   queue_->on_pending(ctx, taken(slot).receipt);
 }
 
 void ConsumerLoop::finish(Context& ctx, Slot slot, Verdict verdict) {
-  end_processing(ctx, slot, Span::End::ok);
+  Job& job = jobs_[slot];
+  const WorkQueue::Custody custody = queue_->custody();
   enter(slot, Stage::free);
-  record_end(ctx, jobs_[slot], verdict);
+  job.report.finish(ctx, verdict, job.attempts.count(), custody);
+  if (verdict == Verdict::applied && !custody.is_transactional)
+    job.report.take_effect(ctx, queue_->side_effect(ctx, taken(slot).event));
   queue_->finish(ctx, taken(slot).receipt, taken(slot).event, verdict);
-}
-
-void ConsumerLoop::record_end(Context& ctx, const Job& job, Verdict verdict) const {
-  using namespace consuming;
-  const StoredEvent& event = job.taken.event;
-  switch (verdict) {
-    case Verdict::applied:
-    case Verdict::done:
-    case Verdict::recognised:
-      if (!queue_->is_transactional())
-        ctx.record(kMessageDone, {.client = event.origin.client,
-                                  .operation = event.origin.operation,
-                                  .number = job.taken.number,
-                                  .key = event.key});
-      return;
-    case Verdict::dead_letter:
-    case Verdict::skip:
-      if (!queue_->source_gives_up())
-        ctx.record(kDeadLettered, {.party = event.origin.client,
-                                   .operation = event.origin.operation,
-                                   .attempts = job.attempts.count(),
-                                   .subject = event.key});
-      return;
-    case Verdict::block:
-      return ctx.record(kConsumerBlocked, {.client = event.origin.client,
-                                           .operation = event.origin.operation,
-                                           .attempts = job.attempts.count(),
-                                           .key = event.key});
-    case Verdict::redeliver:
-    case Verdict::abandon: return;
-  }
 }
 
 void ConsumerLoop::fail(Context& ctx, Slot slot, bool is_poison) {
@@ -123,13 +85,10 @@ void ConsumerLoop::fail(Context& ctx, Slot slot, bool is_poison) {
   Job& job = jobs_[slot];
   end_processing(ctx, slot, Span::End::failed);
   if (effect_.is_deposed()) return drop(ctx, slot);
-  const std::optional<std::int64_t> deliveries = queue_->deliveries(job.taken.receipt, is_poison);
+  const std::optional<std::int64_t> deliveries = queue_->deliveries(taken(slot).receipt, is_poison);
   const auto [action, backoff] = job.attempts.add(ctx, rules_.failure, is_poison, deliveries);
-  ctx.record(consuming::kWorkFailed, {.client = job.taken.event.origin.client,
-                                      .operation = job.taken.event.origin.operation,
-                                      .attempts = job.attempts.count(),
-                                      .key = job.taken.event.key});
-  queue_->on_failed(ctx, job.taken.receipt, {action, job.attempts.count(), is_poison});
+  job.report.fail(ctx, job.attempts.count());
+  queue_->on_failed(ctx, taken(slot).receipt, {action, job.attempts.count(), is_poison});
   switch (action) {
     case Action::retry: return deliveries ? finish(ctx, slot, Verdict::redeliver) : retry(ctx, slot, backoff);
     case Action::skip: return finish(ctx, slot, Verdict::skip);
@@ -172,8 +131,10 @@ void ConsumerLoop::enter(Slot slot, Stage stage) {
     else if (counted == Stage::working || counted == Stage::applying)
       busy_ += change;
   };
+  ORRERY_CHECK(stage != Stage::free || jobs_[slot].stage != Stage::free, "an event to leave the loop only once");
   count(std::exchange(jobs_[slot].stage, stage), -1);
   count(stage, 1);
+  ORRERY_CHECK(busy_ + backing_off_ <= rules_.workers, "a worker for each event in progress");
   if (stage == Stage::free) free_slots_.push_back(slot);
 }
 

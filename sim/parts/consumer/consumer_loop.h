@@ -1,5 +1,5 @@
 // Takes events from a WorkQueue and applies an effect to each. Its FailurePolicy decides about failures. It
-// records each step, with the events of parts/events/consumer_events.h.
+// tells each step to a WorkReport.
 //
 //   taken --service time--> effect --> pending --> finished
 //              ^    poison |    | failed
@@ -13,7 +13,7 @@
 #include "base/core/call_log.h"
 #include "base/core/distribution.h"
 #include "base/core/flat_table.h"
-#include "parts/consumer/work_queue.h"
+#include "parts/consumer/work_report.h"
 
 namespace orrery {
 
@@ -53,9 +53,9 @@ class ConsumerLoop {
   // False if the timer is not the loop's.
   bool on_timer(Context& ctx, TimerId timer);
 
-  const WorkQueue::Taken& taken(Slot slot) const { return jobs_[slot].taken; }
+  const WorkQueue::Taken& taken(Slot slot) const { return jobs_[slot].report.taken(); }
   // Ends the span of the processing. The event is not finished yet.
-  void end_processing(Context& ctx, Slot slot, Span::End end);
+  void end_processing(Context& ctx, Slot slot, Span::End end) { jobs_[slot].report.end_processing(ctx, end); }
   // Frees the worker while the effect becomes durable.
   void pend(Context& ctx, Slot slot);
   void finish(Context& ctx, Slot slot, Verdict verdict);
@@ -74,16 +74,14 @@ class ConsumerLoop {
  private:
   enum class Stage : std::uint8_t { free, working, applying, backing_off, pending };
   struct Job {
-    WorkQueue::Taken taken = {};
+    WorkReport report = {};
     Stage stage = Stage::free;
-    bool has_span = false;  // of its processing
-    TimerId timer = {};     // while it works or backs off
+    TimerId timer = {};  // pending, and in timed_, exactly while it works or backs off
     FailedAttempts attempts = {};
   };
 
   void begin(Context& ctx, Slot slot);
   void set_aside(Context& ctx, Slot slot);
-  void record_end(Context& ctx, const Job& job, Verdict verdict) const;
   void enter(Slot slot, Stage stage);
   void cancel_timer(Context& ctx, Slot slot);
 
@@ -91,9 +89,10 @@ class ConsumerLoop {
   Effect& effect_;
   WorkQueue* queue_ = nullptr;
   std::deque<Job> jobs_;
-  std::vector<Slot> free_slots_;
+  std::vector<Slot> free_slots_;  // exactly those of the free jobs
   FlatTable<Slot> timed_;
-  std::int64_t busy_ = 0, backing_off_ = 0;  // both hold a worker
+  // The jobs that work or apply, and those that back off. Each holds a worker, so the sum is at most rules_.workers.
+  std::int64_t busy_ = 0, backing_off_ = 0;
 };
 
 }  // namespace orrery

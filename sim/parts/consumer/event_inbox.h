@@ -8,13 +8,15 @@
 namespace orrery {
 
 class EventInbox : public Inbox {
+ public:
+  SideEffect side_effect(const Context& ctx, const StoredEvent& event) const override;
+
  protected:
   explicit EventInbox(const ParameterValues& values) : source_(event_source(values)->nodes.front()) {}
 
   NodeId source() const { return source_; }
-  // These write the Records and the journal.
   void note_poison(Context& ctx, const StoredEvent& event) const;
-  void note_verdict(Context& ctx, const StoredEvent& event, Verdict verdict, std::int64_t behind) const;
+  static void expose_reading(Context& ctx, std::int64_t behind);
 
  private:
   const NodeId source_;

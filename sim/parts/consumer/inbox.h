@@ -1,5 +1,5 @@
 // The reading half of a Consumer. An inbox speaks the protocol of a source: it divides the events among the instances
-// of a group, holds those that wait, and acknowledges or records what became of each.
+// of a group, holds those that wait, and acknowledges each.
 #pragma once
 
 #include <functional>
@@ -9,6 +9,7 @@
 #include "parts/consumer/work_queue.h"
 #include "parts/data/journal.h"
 #include "parts/events/event_reader.h"
+#include "parts/protocol/service_call.h"
 
 namespace orrery {
 
@@ -29,6 +30,9 @@ class Inbox : public WorkQueue {
 
   // The first of the nodes that share the events.
   virtual NodeId subscription(const Context& ctx) const { return ctx.peers().front(); }
+  SideEffect side_effect(const Context& ctx, const StoredEvent& event) const override {
+    return {event.origin.client, idempotency_key(event.effect, index(subscription(ctx)))};
+  }
   // For the next leader. Empty where the source tracks the progress.
   virtual Positions finished_positions() const { return {}; }
   // No progress would be lost if the process exited now.

@@ -85,6 +85,8 @@ class ReaderInbox final : public EventInbox {
     if (failure.is_poison) note_poison(ctx, entry_of(receipt).event);
   }
 
+  Custody custody() const override { return {.keeps_dead_letters = !discards_}; }
+
   void on_pending(Context&, Receipt) override {
     current_.reset();
     has_failed_ = false;
@@ -95,13 +97,12 @@ class ReaderInbox final : public EventInbox {
     const Entry entry = entry_of(receipt);
     const StoredEvent& event = entry.event;
     if (verdict == Verdict::dead_letter && discards_) verdict = Verdict::skip;
-    note_verdict(ctx, event, verdict, entry.behind);
+    expose_reading(ctx, entry.behind);
     is_blocked_ = is_blocked_ || verdict == Verdict::block;
     if (verdict == Verdict::abandon || verdict == Verdict::block) return;
     if (verdict == Verdict::dead_letter) {
       if (is_sequenced_) parked_keys_.insert(event.key);
       if (parks_ || is_sequenced_) ctx.storage().append(kParkedLog, entry, kParkedSize);
-      journal(ctx).handled(ctx.self(), event, Handling::set_aside);
     }
     if (receipt == current_) on_pending(ctx, receipt);
     --pending_;

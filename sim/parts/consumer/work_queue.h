@@ -1,4 +1,5 @@
 // The events that wait for a ConsumerLoop. The queue chooses the next one, and learns what became of each.
+// The loop reports the work.
 #pragma once
 
 #include <cstdint>
@@ -25,6 +26,7 @@ class WorkQueue {
     applied,      // the consumer has had the effect itself
     done,         // the groups that it calls, or the topic of its results, have had it
     recognised,   // as a duplicate
+    superseded,   // it came after a later version of its key, so its change is lost
     redeliver,    // only if the source counts the deliveries
     dead_letter,  // if the consumer has a topic for dead letters, the event is there
     skip,
@@ -36,6 +38,16 @@ class WorkQueue {
     std::int64_t attempts = 0;
     bool is_poison = false;
   };
+  // What the queue and its source take on.
+  struct Custody {
+    bool source_gives_up = false;    // the source counts the deliveries, and dead-letters or discards an event itself
+    bool keeps_dead_letters = true;  // otherwise a dead letter is a loss
+    bool is_transactional = false;  // a finished event is done only when a transaction commits, which the queue reports
+  };
+  struct SideEffect {
+    NodeId caller = kNoNode;
+    IdempotencyKey key = 0;
+  };
 
   virtual ~WorkQueue() = default;
 
@@ -45,10 +57,11 @@ class WorkQueue {
   virtual std::optional<std::int64_t> deliveries(Receipt, bool /*is_poison*/) const { return {}; }
   virtual void on_failed(Context&, Receipt, const Failure&) {}
   virtual void on_retry(Context&, Receipt) {}
-  // The source counts the deliveries, and so it dead-letters or discards an event itself.
-  virtual bool source_gives_up() const { return false; }
-  // A finished event is done only when a transaction commits. The queue records that.
-  virtual bool is_transactional() const { return false; }
+  virtual Custody custody() const { return {}; }
+  // Names the effect of Verdict::applied.
+  virtual SideEffect side_effect(const Context&, const StoredEvent& event) const {
+    return {event.origin.client, event.effect};
+  }
   // The worker is free, and the event waits until its effect is durable.
   virtual void on_pending(Context&, Receipt) {}
   // `event` has the span of its processing.

@@ -9,6 +9,7 @@
 #include "base/core/flat_table.h"
 #include "parts/kit/checked_nodes.h"
 #include "parts/kit/checker.h"
+#include "parts/kit/delivery_invariants.h"
 
 namespace orrery {
 
@@ -18,15 +19,9 @@ class NoLostWrites final : public Checker {
   explicit NoLostWrites(std::vector<NodeId> clients, std::vector<NodeId> stale_readers = {})
       : clients_(std::move(clients)), stale_readers_(std::move(stale_readers)), open_(clients_.size()) {}
 
-  std::string name() const override { return "no-lost-writes"; }
-  std::string claim() const override {
-    return "An acknowledged write is never lost: each store that it is owed to still holds it or has replaced it, and "
-           "it "
-           "can still reach each consumer. Later reads that bypass caches and read models return at least its version";
-  }
-  std::string counts() const override {
-    return "every write that the ledger accounts for, and every response for a key that has an acknowledged write";
-  }
+  std::string name() const override { return std::string(kNoLostWrites); }
+  std::string claim() const override { return std::string(kNoLostWritesClaim); }
+  std::string counts() const override { return std::string(kNoLostWritesCounts); }
   void on_start(const RunInfo& info) override { clients_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;

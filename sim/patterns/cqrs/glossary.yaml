@@ -85,7 +85,7 @@
   definition: >-
     Replicas may differ for a while, but converge once writes stop. It puts no bound on the delay.
   related: [eventually consistent, convergence, BASE, weak consistency]
-  see: [all-projected, stale_reads]
+  see: [no-lost-writes, stale_reads]
 - term: stale read
   definition: >-
     A read that misses a write which was acknowledged before the read began.
@@ -180,7 +180,7 @@
   definition: >-
     A process that reads unsent messages from an outbox, publishes them and marks them as sent.
   synonyms: [message relay]
-  see: [relay, all-relayed]
+  see: [relay, no-lost-writes]
 - term: polling publisher
   definition: >-
     An outbox relay that finds new messages by querying the outbox periodically.

@@ -3,10 +3,9 @@
 #include "engine/faults/command_offers.h"
 #include "engine/faults/fault_effects.h"
 #include "engine/faults/selector.h"
-#include "parts/pubsub/changes_arrive.h"
+#include "parts/pubsub/stalled_changes.h"
 #include "parts/events/cqrs_events.h"
 #include "patterns/cqrs/cqrs_metrics.h"
-#include "patterns/cqrs/end_to_end.h"
 #include "patterns/cqrs/query_router.h"
 #include "patterns/cqrs/read_model.h"
 #include "patterns/cqrs/relay.h"
@@ -31,14 +30,13 @@ std::vector<std::unique_ptr<Checker>> view_checkers(const CheckedGroup& group) {
   checkers.push_back(std::make_unique<RebuildCaughtUp>(group.nodes));
   checkers.push_back(
       std::make_unique<QueriesChangeNothing>(EventPath(*group.values, group.nodes.size()).store_nodes()));
-  checkers.push_back(std::make_unique<ChangesArrive>(group));
-  if (auto end_to_end = EndToEnd::make(group)) checkers.push_back(std::move(end_to_end));
+  checkers.push_back(std::make_unique<StalledChanges>(group));
   return checkers;
 }
 
 std::vector<std::unique_ptr<Checker>> relay_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
-  checkers.push_back(std::make_unique<ChangesArrive>(group));
+  checkers.push_back(std::make_unique<StalledChanges>(group));
   if (group.values->has("confirm_every")) checkers.push_back(std::make_unique<ConfirmedIsCheckpointed>(group.nodes));
   return checkers;
 }

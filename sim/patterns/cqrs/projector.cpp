@@ -112,11 +112,7 @@ FeedHoles Projector::recover(Context& ctx) {
       if (const std::int64_t count = evolve(entry.event); count > 0 && at + 1 == length) {
         ctx.record(is_served_ ? kRecovered : kProjectedAnew,
                    {.source = entry.source, .changes = count, .key = entry.event.key, .version = entry.event.version});
-        ctx.record(consuming::kMessageDone, {.client = entry.event.origin.client,
-                                             .operation = entry.event.origin.operation,
-                                             .number = entry.event.version,
-                                             .key = entry.event.key});
-        journal(ctx).handled(ctx.self(), entry.event, Handling::recognised);
+        WorkReport({.event = entry.event, .number = entry.event.version}).finish(ctx, Verdict::recognised);
       }
     holes.follow(position_in(positions_, 0), kept.places, kept.clock, kept.wall_clock);
     positions_ = kept.next;
@@ -206,10 +202,9 @@ void Projector::on_failed(Context&, Receipt, const Failure&) {
   is_failing_ = rules_.failure.keeps_event();
 }
 
-void Projector::finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) {
+void Projector::finish(Context&, Receipt receipt, const StoredEvent&, Verdict verdict) {
   if (verdict == Verdict::block) step_ = Step::blocked;
   if (verdict != Verdict::skip && verdict != Verdict::dead_letter) return;
-  journal(ctx).handled(ctx.self(), event, verdict == Verdict::skip ? Handling::discarded : Handling::set_aside);
   batch_.entries.erase(batch_.entries.begin() + static_cast<std::ptrdiff_t>(receipt));
 }
 
@@ -273,9 +268,8 @@ void Projector::show_batch(Context& ctx) {
                                .operation = event.origin.operation,
                                .key = event.key,
                                .is_increment = is_dropped});
-    const Handling shown = count > 0 && is_served_ ? Handling::processed : Handling::recognised;
-    journal(ctx).handled(ctx.self(), event, is_dropped ? Handling::discarded : shown);
-    loop_.finish(ctx, applied_slots_[at], Verdict::applied);
+    const Verdict shown = count > 0 && is_served_ ? Verdict::done : Verdict::recognised;
+    loop_.finish(ctx, applied_slots_[at], is_dropped ? Verdict::superseded : shown);
   }
   applied_slots_.clear();
   positions_ = batch_.next;

@@ -53,10 +53,7 @@ class RelayInbox final : public Inbox {
 
   void on_pending(Context& ctx, Receipt) override { collects_since_ = ctx.clock(); }
 
-  void finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict) override {
-    journal(ctx).handled(ctx.self(), event, Handling::processed);
-    log_->finish(ctx, receipt);
-  }
+  void finish(Context& ctx, Receipt receipt, const StoredEvent&, Verdict) override { log_->finish(ctx, receipt); }
 
   void settle(Context& ctx) override { ctx.hold_events(log_->unfinished()); }
   Positions finished_positions() const override { return log_->saved(); }

@@ -55,7 +55,7 @@
     effects.
   synonyms: [replaying events]
   related: [replaying]
-  see: [event-handler.start_from, effects-once]
+  see: [event-handler.start_from, no-old-events]
 - term: audit log
   definition: >-
     A complete record of what changed and when. In event sourcing, the events themselves form this record.
@@ -112,7 +112,7 @@
   definition: >-
     A command that takes effect once even if it is sent repeatedly.
   related: [command deduplication, idempotent append]
-  see: [commands-once, commands_recognised]
+  see: [no-duplicate-writes, commands_recognised]
 - term: event id
   definition: >-
     An identifier by which a store recognises a repeated append. It must stay the same across retries.

@@ -2,11 +2,10 @@
 #include "parts/kit/pattern.h"
 #include "engine/faults/command_offers.h"
 #include "parts/calls/policies.h"
-#include "parts/pubsub/changes_arrive.h"
+#include "parts/pubsub/stalled_changes.h"
 #include "patterns/event_sourcing/command_handler.h"
-#include "patterns/event_sourcing/commands_once.h"
 #include "patterns/event_sourcing/conserved_money.h"
-#include "patterns/event_sourcing/effects_once.h"
+#include "patterns/event_sourcing/no_old_events.h"
 #include "patterns/event_sourcing/event_handler.h"
 #include "parts/events/event_sourcing_events.h"
 #include "patterns/event_sourcing/event_store.h"
@@ -38,22 +37,16 @@ std::vector<std::unique_ptr<Checker>> checkers_of_store(const CheckedGroup& grou
   return checkers;
 }
 
-std::vector<std::unique_ptr<Checker>> checkers_of_command_handlers(const CheckedGroup& group) {
-  std::vector<std::unique_ptr<Checker>> checkers;
-  checkers.push_back(std::make_unique<CommandsOnce>(tied(group, "store"), CommandsOnce::parties_of(group)));
-  return checkers;
-}
-
 std::vector<std::unique_ptr<Checker>> checkers_of_event_handlers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
   const ParameterValues& values = *group.values;
-  using Start = EffectsOnce::Start;
+  using Start = NoOldEvents::Start;
   const bool is_latest = values.word("start_from") == "latest";
   const Start start = is_latest                                   ? Start::latest
                       : values.duration("begins_at") > Duration() ? Start::deployed_later
                                                                   : Start::with_the_run;
-  checkers.push_back(std::make_unique<EffectsOnce>(tied(group, "subscribes_to"), group.nodes, start));
-  checkers.push_back(std::make_unique<ChangesArrive>(group));
+  checkers.push_back(std::make_unique<NoOldEvents>(tied(group, "subscribes_to"), group.nodes, start));
+  checkers.push_back(std::make_unique<StalledChanges>(group));
   if (ConservedMoney::needs_history(values))
     checkers.push_back(std::make_unique<ConservedMoney>(group.nodes, ConservedMoney::parties_in(system_of(values))));
   return checkers;
@@ -117,7 +110,6 @@ const std::vector<NodeKind>& kinds() {
        .messages = message_types<event_sourcing::LoadStream, event_sourcing::AppendEvents, event_sourcing::KeepSnapshot,
                                  event_sourcing::AwaitHandlers, event_sourcing::RaiseFence, event_sourcing::ImportRows, ServiceAnswer, HealthReport>(),
        .make = CommandHandler::make,
-       .make_checkers = checkers_of_command_handlers,
        .contradiction = CommandHandler::contradiction,
        .server = ServerRole{.operations =
                                 [](const ParameterValues& values) {

@@ -18,12 +18,8 @@ void LogChecker::on_start(const RunInfo& info) {
 
 // An event store reports its recovery after every restart, so its events say everything.
 void LogChecker::on_batch(const RecordBatch& batch) {
-  for (const Record& record : batch.records) {
-    if (!store_.position(record.node))
-      on_other(record);
-    else if (record.kind == RecordKind::event)
-      on_store(record, history_.follow(record));
-  }
+  for (const Record& record : batch.records)
+    if (record.kind == RecordKind::event && store_.position(record.node)) on_store(record, history_.follow(record));
 }
 
 void DenseVersions::on_store(const Record& record, CommitHistory::Update update) {

@@ -24,7 +24,6 @@ class LogChecker : public Checker {
  protected:
   // After the history has taken it.
   virtual void on_store(const Record& record, CommitHistory::Update update) = 0;
-  virtual void on_other(const Record& /*record*/) {}
   const CommitHistory& history() const { return history_; }
   std::string store_name(const Record& record) const { return store_.name(record.node); }
 

@@ -59,14 +59,14 @@ class SubscriptionInbox final : public EventInbox {
 
   std::optional<std::int64_t> deliveries(Receipt, bool) const override { return handed_.attempt; }
 
-  bool source_gives_up() const override { return true; }
+  Custody custody() const override { return {.source_gives_up = true}; }
 
   void on_failed(Context& ctx, Receipt, const Failure& failure) override {
     if (failure.is_poison) note_poison(ctx, handed_.event);
   }
 
   void finish(Context& ctx, Receipt, const StoredEvent&, Verdict verdict) override {
-    note_verdict(ctx, handed_.event, verdict, behind());
+    expose_reading(ctx, behind());
     is_handling_ = false;
     if (!answers_first_)
       answer(ctx, handed_,

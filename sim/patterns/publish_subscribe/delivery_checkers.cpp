@@ -22,41 +22,20 @@ bool has_new_disk(const Record& record) {
 
 }  // namespace
 
-DeliveryPromise::DeliveryPromise(std::vector<NodeId> consumers, Promise promise)
+ExactlyOnceDelivery::ExactlyOnceDelivery(std::vector<NodeId> consumers)
     : consumers_(std::move(consumers)),
-      promise_(promise),
       account_([this](NodeId node) { return consumers_.position(node).has_value(); },
                DeliveryAccount::Scope::promises) {}
 
-std::string DeliveryPromise::name() const {
-  constexpr std::string_view kNames[] = {"at-most-once-delivery", "at-least-once-delivery", "exactly-once-delivery"};
-  return std::string(kNames[static_cast<std::size_t>(promise_)]);
-}
-
-std::string DeliveryPromise::claim() const {
-  constexpr std::string_view kClaims[] = {
-      "A consumer group that saves its position (commits offsets) before processing never processes a message twice",
-      "A consumer group that saves its position (commits offsets) after processing never skips an unprocessed message",
-      "A consumer group that commits offsets and results in one transaction produces exactly one committed result per "
-      "message"};
-  return std::string(kClaims[static_cast<std::size_t>(promise_)]);
-}
-
-std::string DeliveryPromise::counts() const {
-  return promise_ == Promise::at_least_once ? "partition assignments" : "messages processed";
-}
-
-void DeliveryPromise::on_start(const RunInfo& info) {
+void ExactlyOnceDelivery::on_start(const RunInfo& info) {
   consumers_.on_start(info);
   account_.on_start(info);
 }
 
-void DeliveryPromise::on_batch(const RecordBatch& batch) {
+void ExactlyOnceDelivery::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     account_.on_record(record);
-    if (promise_ != Promise::at_most_once && kPartitionTaken.is(record) && consumers_.position(record.node))
-      on_taken(record);
-    if (promise_ == Promise::at_least_once) continue;
+    if (kPartitionTaken.is(record) && consumers_.position(record.node)) on_taken(record);
     for (const DeliveryAccount::Done& done : account_.done()) {
       exercise();
       if (done.is_reread)
@@ -66,8 +45,7 @@ void DeliveryPromise::on_batch(const RecordBatch& batch) {
   }
 }
 
-void DeliveryPromise::on_taken(const Record& taken) {
-  if (promise_ == Promise::at_least_once) exercise();
+void ExactlyOnceDelivery::on_taken(const Record& taken) {
   const std::int32_t partition = kPartitionTaken.of(taken).partition;
   const DeliveryAccount::Passed passed = account_.passed(taken, checked_[partition]);
   checked_[partition] = passed.up_to;
@@ -268,50 +246,6 @@ void DeliveryLimits::hand_out(const Record& handed_out, std::size_t subscriber, 
   if (outstanding_max_ > 0 && ++outstanding_[subscriber] > outstanding_max_)
     violate(handed_out, fmt::format("{} has {} unacknowledged messages, but its flow control limit is {}",
                                     subscribers_.name(subscriber), outstanding_[subscriber], outstanding_max_));
-}
-
-NoSkippedMessages::NoSkippedMessages(std::vector<NodeId> subscribers, NodeId topic, bool has_own)
-    : subscribers_(std::move(subscribers)), topic_(topic), has_own_(has_own) {}
-
-void NoSkippedMessages::on_batch(const RecordBatch& batch) {
-  for (const Record& record : batch.records) {
-    if (record.node != topic_) continue;
-    if (has_new_disk(record)) subscriptions_.clear();
-    if (record.kind == RecordKind::crashed) on_crash(record.as<records::Crashed>().writes_lost > 0);
-    const auto subscriber = record.kind == RecordKind::event ? subscribers_.position(record.peer) : std::nullopt;
-    if (!subscriber) continue;
-    Subscription& subscription = subscriptions_[has_own_ ? *subscriber : 0];
-    if (kExpired.is(record) || kMessageFiltered.is(record))
-      subscription.excused.set({record.as<TopicMessage>().offset});
-    if (const auto sought = kSought.in(record)) {
-      subscription.deleted_to = sought->deleted == 0 ? 0 : subscription.reached;
-      subscription.has_sought = true;
-      subscription.next.reset();
-    }
-    if (kMessageDelivered.is(record)) hand_out(record, subscription);
-  }
-}
-
-// The lost writes may include a seek. The subscription then resumes where it was before.
-void NoSkippedMessages::on_crash(bool has_lost_writes) {
-  for (auto& [number, subscription] : subscriptions_) {
-    if (!std::exchange(subscription.has_sought, false) || !has_lost_writes) continue;
-    subscription.deleted_to = subscription.reached;
-    subscription.next.reset();
-  }
-}
-
-void NoSkippedMessages::hand_out(const Record& handed_out, Subscription& subscription) {
-  const DeliveryAttempt delivery = kMessageDelivered.of(handed_out);
-  const std::int64_t offset = delivery.offset, next = subscription.next.value_or(offset);
-  if (offset < std::max(next, subscription.deleted_to)) return;
-  exercise();
-  for (std::int64_t passed = next; passed < offset; ++passed)
-    if (!subscription.excused.find({passed}))
-      violate(handed_out, fmt::format("message {} at offset {} is delivered to {}, but offset {} was skipped",
-                                      delivery.operation, offset, subscribers_.name(delivery.subscriber), passed));
-  subscription.next = offset + 1;
-  subscription.reached = std::max(subscription.reached, offset + 1);
 }
 
 KeyOrder::KeyOrder(std::vector<NodeId> subscribers, NodeId topic, bool has_own)

@@ -17,16 +17,16 @@
 
 namespace orrery {
 
-// `commit: before` promises that no message is done twice, `commit: after` that none is passed by undone, `commit:
-// with-results` both.
-class DeliveryPromise final : public Checker {
+// `commit: with-results`. The ledger cannot tell which transactions commit, so this follows the group's offsets.
+class ExactlyOnceDelivery final : public Checker {
  public:
-  enum class Promise : std::uint8_t { at_most_once, at_least_once, exactly_once };
-
-  DeliveryPromise(std::vector<NodeId> consumers, Promise promise);
-  std::string name() const override;
-  std::string claim() const override;
-  std::string counts() const override;
+  explicit ExactlyOnceDelivery(std::vector<NodeId> consumers);
+  std::string name() const override { return "exactly-once-delivery"; }
+  std::string claim() const override {
+    return "A consumer group that commits offsets and results in one transaction produces exactly one committed result "
+           "per message";
+  }
+  std::string counts() const override { return "messages processed"; }
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
   bool reads_traffic() const override { return false; }
@@ -35,7 +35,6 @@ class DeliveryPromise final : public Checker {
   void on_taken(const Record& taken);
 
   CheckedNodes consumers_;
-  const Promise promise_;
   pubsub::DeliveryAccount account_;
   std::map<std::int32_t, std::int64_t> checked_;  // by partition: up to which offset
 };
@@ -162,38 +161,6 @@ class DeliveryLimits final : public Checker {
   std::vector<std::int64_t> outstanding_;                             // by subscriber
   std::map<std::size_t, std::vector<State>> states_;                  // by subscription and offset
   std::map<std::pair<std::size_t, std::size_t>, Lease> leases_;       // by the same, of the messages that are out
-};
-
-// Messages are handed out for the first time in the order in which they were published, and only what is too old is
-// left out.
-class NoSkippedMessages final : public Checker {
- public:
-  NoSkippedMessages(std::vector<NodeId> subscribers, NodeId topic, bool has_own);
-  std::string name() const override { return "no-skipped-messages"; }
-  std::string claim() const override {
-    return "A subscription receives every message published after it was created, except messages that expire or do "
-           "not match its filter";
-  }
-  std::string counts() const override { return "first deliveries"; }
-  void on_start(const RunInfo& info) override { subscribers_.on_start(info); }
-  void on_batch(const RecordBatch& batch) override;
-  bool reads_traffic() const override { return false; }
-
- private:
-  struct Subscription {
-    std::optional<std::int64_t> next;  // offset; none before the first hand-out, and after a seek
-    PackedMap<1> excused;              // offsets that expired or were filtered out
-    std::int64_t deleted_to = 0;       // after a seek without retained messages: earlier offsets may be acknowledged
-    std::int64_t reached = 0;          // the highest `next` so far
-    bool has_sought = false;           // since the topic's last crash
-  };
-  void on_crash(bool has_lost_writes);
-  void hand_out(const Record& handed_out, Subscription& subscription);
-
-  CheckedNodes subscribers_;
-  const NodeId topic_;
-  const bool has_own_;
-  std::map<std::size_t, Subscription> subscriptions_;
 };
 
 // A subscription that keeps the order hands the messages of a key out one behind the other; what follows a message that

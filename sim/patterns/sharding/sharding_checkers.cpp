@@ -51,7 +51,6 @@ std::vector<std::unique_ptr<Checker>> shard_checkers(const CheckedGroup& group) 
   checkers.push_back(std::make_unique<RedirectsBounded>(group.clients, group.nodes));
   if (group.values->word("hand_over") == "redis") return checkers;
   checkers.push_back(std::make_unique<OneOwner>(group.nodes, directories_of(group)));
-  checkers.push_back(std::make_unique<NoDuplicateWrites>(group.nodes));
   add_client_checkers(group, checkers);
   return checkers;
 }
@@ -108,24 +107,6 @@ void OneOwner::on_batch(const RecordBatch& batch) {
     violate(record,
             fmt::format("{} writes version {} of key {}, but {} owns the key since epoch {}", shards_.name(record.node),
                         stored.new_version, stored.key, shards_.name(entry.owner), entry.epoch));
-  }
-}
-
-// A write may be done again once the node that applied it has crashed, which may have taken it back.
-void NoDuplicateWrites::on_batch(const RecordBatch& batch) {
-  for (const Record& record : batch.records) {
-    if (!shards_.position(record.node)) continue;
-    if (record.kind == RecordKind::crashed) {
-      ++crashes_[index(record.node)];
-    } else if (const auto effect = service::kEffectApplied.in(record)) {
-      exercise();
-      if (const auto by = done_.find({effect->idempotency_key}); by && by->back() == crashes_[by->front()])
-        violate(record,
-                fmt::format("{} applies operation {} of {}, which {} has already applied", shards_.name(record.node),
-                            effect->operation, shards_.name(effect->client),
-                            shards_.name(NodeId{static_cast<std::uint32_t>(by->front())})));
-      done_.set({effect->idempotency_key}, {index(record.node), crashes_[index(record.node)]});
-    }
   }
 }
 

@@ -48,25 +48,6 @@ class OneOwner final : public Checker {
   FlatTable<std::int64_t> written_;  // by key: the latest version that was written by its owner
 };
 
-// Reads `effect_applied`: no operation is carried out twice, wherever its key is by then.
-class NoDuplicateWrites final : public Checker {
- public:
-  explicit NoDuplicateWrites(std::vector<NodeId> shards) : shards_(std::move(shards)) {}
-  std::string name() const override { return "no-duplicate-writes"; }
-  std::string claim() const override {
-    return "No write is applied twice, even if its key migrates to another shard between two attempts";
-  }
-  std::string counts() const override { return "writes applied by shards"; }
-  void on_start(const RunInfo& info) override { shards_.on_start(info); }
-  bool reads_traffic() const override { return false; }
-  void on_batch(const RecordBatch& batch) override;
-
- private:
-  CheckedNodes shards_;
-  PackedMap<1, 2> done_;                          // by idempotency key: the node, and its crashes until then
-  std::map<std::int64_t, std::int64_t> crashes_;  // by node
-};
-
 // Reads the clients' `get-many` operations. The response says how many keys the shards have read.
 class AllKeysRead final : public Checker {
  public:

@@ -58,12 +58,9 @@ class EntryClosing {
     if (!is_acknowledged_ && !is_open()) book_.count_unacknowledged(entry_);
     const bool is_owed = is_acknowledged_ || is_committed_;
     for (const Obligation& obligation : entry_.obligations) {
-      Judged judged = judge(obligation);
+      const Judged judged = judge(obligation);
       if (obligation.is_published) trace(book_.topology.index_of(obligation.reader), judged.fate);
       if (judged.fate == Fate::not_owed || (!is_owed && judged.fate != Fate::kept)) continue;
-      const Progress* progress = book_.nodes[index(obligation.reader)].progress.get();
-      judged.loss.is_overtaken = progress != nullptr && progress->has_later(entry_.write.key, entry_.write.operation);
-      judged.loss.resting_since = last_move(obligation.reader);
       readers_[obligation.reader] = judged;
     }
     for (const auto& [reader, judged] : std::map(readers_))

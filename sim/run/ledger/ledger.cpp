@@ -419,10 +419,13 @@ void Ledger::handled(NodeId node, const StoredEvent& event, Handling handling) {
   const Origin& origin = event.origin;
   const bool is_given_up = handling == Handling::set_aside || handling == Handling::discarded;
   if (is_given_up) sagas_.given_up(book_.topology.index_of(node), origin.operation);
-  if (event.key < 0 || !book_.topology.has(origin.client) || !book_.topology.of(origin.client).has_writes) return;
+  // A change capture has no source, because the audit follows its changes as rows.
+  const Link* source = book_.topology.of(node).source;
+  if (source == nullptr || event.key < 0 || !book_.topology.has(origin.client) ||
+      !book_.topology.of(origin.client).has_writes)
+    return;
   // A message can arrive although its sender got no confirmation.
-  if (const Link* source = book_.topology.of(node).source; source != nullptr && is_broker(*source->to->kind))
-    took_effect(source->to->nodes.front(), origin, event.effect);
+  if (is_broker(*source->to->kind)) took_effect(source->to->nodes.front(), origin, event.effect);
   const NodeId reader = book_.topology.reader_of(node);
   NodeState& state = book_.nodes[index(reader)];
   state.is_stuck = false;
@@ -440,16 +443,25 @@ void Ledger::handled(NodeId node, const StoredEvent& event, Handling handling) {
   const bool is_last = entry == nullptr || is_given_up || completes(*entry, reader, event_id(event));
   const bool is_settled = obligation == nullptr || obligation->is_settled();
   // The write of a reconciler or a backfill never had an entry, so the lack of one does not show a repetition.
-  const bool is_repeated = is_settled && !is_reread && handling == Handling::processed &&
-                           book_.topology.of(node).counts_duplicates && book_.nodes[index(origin.client)].has_written;
+  const bool is_repeated = handling == Handling::processed && book_.nodes[index(origin.client)].has_written &&
+                           (book_.topology.of(node).counts_duplicates ? is_settled : was_processed(reader, event)) &&
+                           !is_reread;
+  if (is_repeated) book_.accounts[book_.topology.index_of(node)].add_duplicate(now, world_.current_event());
   if (book_.topology.has_hops()) tracer_.handled(node, event, handling, is_repeated);
   if (is_settled) {
     if (is_reread && (entry == nullptr || entry->write.is_acknowledged())) --rereading->left;
-    if (is_repeated) book_.accounts[book_.topology.index_of(node)].add_duplicate(world_.now(), world_.current_event());
     return;
   }
   entry->moved = now;
   if (is_last) discharge(*entry, *obligation, node, reader, handling);
+}
+
+bool Ledger::was_processed(NodeId reader, const StoredEvent& event) {
+  const auto what = static_cast<std::int64_t>(event.what.id());
+  const PackedMap<1>::Key id{Digest().add(index(reader)).add(event_id(event)).add(event.version).add(what).value()};
+  const bool is_known = processed_.find(id).has_value();
+  processed_.set(id);
+  return is_known;
 }
 
 void Ledger::discharge(Entry& entry, Obligation& obligation, NodeId node, NodeId reader, Handling handling) {
@@ -467,7 +479,6 @@ void Ledger::discharge(Entry& entry, Obligation& obligation, NodeId node, NodeId
     longest = std::max(longest, now - entry.write.invoked);
   obligation.record = world_.current_event();
   if (!obligation.is_settled()) return;
-  state.progress->add_key(entry.write.key, entry.write.operation);
   --entry.unsettled;
   settle_if_done(entry);
 }

@@ -96,6 +96,8 @@ class Ledger final : public Sink, private Witness, private Journal {
   void owe_published(Entry& entry, NodeId producer, const Readers& readers, std::int64_t id);
   // Whether the reader has now handled as many events of the operation as it is owed.
   bool completes(Entry& entry, NodeId reader, std::int64_t id) const;
+  // Remembers the event, which is one of several of its operation.
+  bool was_processed(NodeId reader, const StoredEvent& event);
   // `node`, an instance of the reader, has handled the last event of the obligation.
   void discharge(Entry& entry, Obligation& obligation, NodeId node, NodeId reader, Handling handling);
   void add_backlog(NodeId reader, std::int64_t events);
@@ -108,6 +110,7 @@ class Ledger final : public Sink, private Witness, private Journal {
   Book book_;
   Tracer tracer_{book_, world_};
   DuplicateEffects effects_;
+  PackedMap<1> processed_;  // only of readers whose entries cannot tell their events apart
   Sagas sagas_;
   HalfDone half_done_{book_};
   Background background_{book_, tracer_};

@@ -80,9 +80,7 @@ void Losses::add(std::uint32_t account, const Loss& loss, const Write& first, st
   Sort& sort = sorts_[account][{loss.cause, loss.place, producer, loss.lacking.value_or(account)}];
   const bool is_first = sort.count == 0 || std::pair(first.acknowledged, first.operation) <
                                                std::pair(sort.first.acknowledged, sort.first.operation);
-  const bool is_overtaken = loss.is_overtaken || sort.loss.is_overtaken;
   if (is_first) sort = {loss, first, sort.count};
-  sort.loss.is_overtaken = is_overtaken;
   sort.count += count;
   if (loss.place != account) return;
   const GroupSpec* loser = topology_[loss.lacking.value_or(account)].group;
@@ -174,8 +172,6 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
                         write.record};
   if (sort.loss.lacking) incident.involves = topology_[*sort.loss.lacking].group->name;
   incident.cause = sort.loss.cause;
-  incident.is_overtaken = sort.loss.is_overtaken;
-  incident.resting_since = sort.loss.resting_since;
   incident.is_acknowledged = write.is_acknowledged();
   std::string_view happened = default_happening(sort.loss.cause);
   const Record* act = sort.loss.act ? &*sort.loss.act : nullptr;

@@ -21,8 +21,6 @@ struct Loss {
   std::uint32_t place = 0;         // the account at which it happened; consumers downstream lose the write too
   NodeId producer = kNoNode;       // who published it, or was to
   std::optional<Record> act = {};  // the event that discarded it, or the crash that ended its background step
-  bool is_overtaken = false;
-  Instant resting_since = {};
   std::optional<std::uint32_t> lacking = {};  // the store that serves the key, if `place` still holds the write
   Instant earliest = {};                      // no event before this can have caused it
 };

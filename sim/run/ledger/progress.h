@@ -8,7 +8,6 @@
 #include <deque>
 #include <iterator>
 
-#include "base/core/flat_table.h"
 #include "base/core/time.h"
 #include "parts/protocol/operation.h"
 
@@ -21,11 +20,6 @@ class Progress {
     if (marks_.empty() || now - marks_.back().opened >= kResolution) marks_.push_back({operation, now, now});
     marks_.back().latest = now;
     if (marks_.size() > kMarksMax) marks_.pop_front();
-  }
-  void add_key(std::int64_t key, OperationNumber operation) { by_key_.set(static_cast<std::uint64_t>(key), operation); }
-  bool has_later(std::int64_t key, OperationNumber operation) const {
-    const OperationNumber* latest = by_key_.find(static_cast<std::uint64_t>(key));
-    return latest != nullptr && *latest > operation;
   }
   // The start of the run if there was none, or if that is too long ago to matter.
   Instant latest_up_to(OperationNumber operation) const {
@@ -41,8 +35,7 @@ class Progress {
     OperationNumber operation;  // the oldest that was handled from `opened` to `latest`
     Instant opened, latest;
   };
-  std::deque<Mark> marks_;             // operations and times rise
-  FlatTable<OperationNumber> by_key_;  // the one that was handled last
+  std::deque<Mark> marks_;  // operations and times rise
 };
 
 }  // namespace orrery::ledger

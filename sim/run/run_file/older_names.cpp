@@ -48,6 +48,26 @@ void migrate_values(const YamlNode& scenario, std::string_view list, std::string
   }
 }
 
+// Several old invariants have one name now. The first takes the counts and the examples of the others.
+void merge_invariants(nlohmann::ordered_json& list) {
+  for (const nlohmann::ordered_json& one : std::exchange(list, nlohmann::ordered_json::array())) {
+    const auto known =
+        std::ranges::find_if(list, [&](const auto& other) { return other.at("name") == one.at("name"); });
+    if (known == list.end()) {
+      list.push_back(one);
+      continue;
+    }
+    // A flag is about the violations, so it holds only if it does for all of them.
+    for (const char* flag : {"violation_expected", "restates_harm"})
+      if (one.at("violations") != 0)
+        (*known)[flag] = one.value(flag, false) && (known->at("violations") == 0 || known->value(flag, false));
+    for (const char* count : {"exercised", "violations", "doubts"})
+      (*known)[count] = known->at(count).get<std::uint64_t>() + one.at(count).get<std::uint64_t>();
+    for (const char* examples : {"first_violations", "first_doubts"})
+      for (const auto& example : one.at(examples)) known->at(examples).push_back(example);
+  }
+}
+
 }  // namespace
 
 void RecordRenames::add(NameKind kind, std::string_view from, std::string_view to, std::string_view fields) {
@@ -80,6 +100,7 @@ Record RecordRenames::renamed(Record record) const {
 
 void migrate_result(const YamlNode& scenario, nlohmann::ordered_json& result) {
   migrate_values(scenario, {}, {}, result);
+  if (const auto list = result.find("invariants"); list != result.end() && list->is_array()) merge_invariants(*list);
   // These keys are names of metrics.
   if (const auto load = result.find("load"); load != result.end() && load->is_object()) {
     const nlohmann::ordered_json stored = std::exchange(*load, {});

@@ -6,7 +6,6 @@
 
 #include "parts/kit/linearizability.h"
 #include "parts/kit/no_lost_writes.h"
-#include "parts/pubsub/changes_arrive.h"
 #include "patterns/registry.h"
 
 namespace orrery {
@@ -56,22 +55,12 @@ void add_version_checker(GroupChecks& checks, bool all_reads_may_be_stale = fals
   if (!has_checker(checks.checkers, checker->name())) checks.checkers.push_back(std::move(checker));
 }
 
-void omit_unpromised_delivery(GroupChecks& checks) {
-  std::erase_if(checks.checkers, [&](const std::unique_ptr<Checker>& checker) {
-    const auto* delivery = dynamic_cast<const ChangesArrive*>(checker.get());
-    if (delivery == nullptr || delivery->unpromised().empty()) return false;
-    checks.omitted.push_back({delivery->name(), delivery->claim(), delivery->unpromised(), false});
-    return true;
-  });
-}
-
 }  // namespace
 
 GroupChecks checks_of(const SystemGraph& system, const GroupSpec& group) {
   const Ways ways = group.kind->server ? ways_to(system, group) : Ways();
   GroupChecks checks{checked_group(system, group, ways), ways.observers, {}, {}};
   checks.checkers = make_checkers(*group.kind, checks.group);
-  omit_unpromised_delivery(checks);
   if (group.kind->make_host != nullptr) return checks;  // the scenario chooses its invariants
 
   const Linearizability strongest({});

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "parts/kit/delivery_invariants.h"
 #include "parts/kit/node_kind.h"
 #include "scenario/checks/ways.h"
 
@@ -24,11 +25,8 @@ struct GroupChecks {
   std::vector<OmittedInvariant> omitted;
 };
 
-// The ledger checks this of idempotent services, and no-lost-writes of every store and consumer.
-inline constexpr std::string_view kEffectsOnce = "effects-once";
-inline constexpr std::string_view kEffectsOnceClaim =
-    "An idempotent service applies the side effect of a request at most once";
-inline bool can_be_idempotent(const NodeKind& kind) { return kind.server && kind.store && kind.caller; }
+// The ledger checks no-lost-writes and no-duplicate-writes for these.
+inline bool has_account(const NodeKind& kind) { return kind.store || kind.consumer; }
 inline constexpr std::string_view kAllOrUndone = "all-or-undone";
 inline constexpr std::string_view kAllOrUndoneClaim =
     "A saga ends with all of its steps in effect, or with none (Garcia-Molina & Salem 1987)";

@@ -2,30 +2,32 @@
 
 #include <algorithm>
 
-#include "parts/kit/no_lost_writes.h"
 #include "patterns/registry.h"
 #include "scenario/checks/group_checks.h"
 
 namespace orrery {
 
-std::vector<std::string> invariant_names(const SystemGraph& system) {
+std::vector<std::string> invariant_names(const SystemGraph& system, const GroupSpec* scope) {
   std::vector<std::string> names;
-  const auto add = [&](const std::string& name) {
-    if (std::ranges::count(names, name) == 0) names.push_back(name);
+  const auto add = [&](std::string_view name) {
+    if (std::ranges::count(names, name) == 0) names.emplace_back(name);
   };
   for (const GroupSpec& group : system.groups()) {
+    if (scope != nullptr && &group != scope) continue;
     // Another variant, or a setting, may give the group a direct client.
     for (const auto& checker : make_checkers(*group.kind, {group.name, group.nodes, &group.values}))
       add(checker->name());
-    if (group.kind->store || group.kind->consumer) add(NoLostWrites({}).name());
-    if (can_be_idempotent(*group.kind)) add(std::string(kEffectsOnce));
-    if (group.kind->store) add(std::string(kCopiesAgree));
-    if (!group.handlers.empty()) add(std::string(kAllOrUndone));
+    if (has_account(*group.kind)) {
+      add(kNoLostWrites);
+      add(kNoDuplicateWrites);
+    }
+    if (group.kind->store || is_view(*group.kind)) add(kCopiesAgree);
+    if (!group.handlers.empty()) add(kAllOrUndone);
     const GroupChecks checks = checks_of(system, group);
     for (const auto& checker : checks.checkers) add(checker->name());
     for (const OmittedInvariant& omitted : checks.omitted) add(omitted.name);
   }
-  add(std::string(kNoDamage));
+  if (scope == nullptr) add(kNoDamage);
   return names;
 }
 

@@ -8,7 +8,8 @@
 
 namespace orrery {
 
-// Each name once, including those that the system does not promise with its present settings.
-std::vector<std::string> invariant_names(const SystemGraph& system);
+// Each name once, including those that the system does not promise with its present settings. With `scope`,
+// only those that are checked at this group.
+std::vector<std::string> invariant_names(const SystemGraph& system, const GroupSpec* scope = nullptr);
 
 }  // namespace orrery

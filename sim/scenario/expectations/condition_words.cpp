@@ -80,7 +80,8 @@ std::optional<std::string_view> take_last_clause(std::string_view& text, std::st
   return value;
 }
 
-// "[all] invariants [hold]", "[invariant] NAME holds", "[invariant] NAME is violated" or "no damage"
+// "[all] invariants [hold]", "[invariant] NAME holds", "[invariant] NAME is violated" or "no damage".
+// "of GROUP" can follow the name.
 std::optional<ConditionWords> split_invariants(std::string_view text) {
   std::vector<std::string_view> parts = words(text);
   ConditionWords condition;
@@ -89,6 +90,12 @@ std::optional<ConditionWords> split_invariants(std::string_view text) {
   if (!holds && parts.size() > 2 && parts.end()[-2] == "is" && parts.back() == kViolated) {
     condition.is = parts.back();
     parts.resize(parts.size() - 2);
+  }
+  const auto of = std::ranges::find(parts, "of");
+  const bool has_scope = (holds || condition.is) && of != parts.begin() && parts.end() - of > 1;
+  if (has_scope) {
+    condition.measure = {of[-1].begin(), parts.back().end()};
+    parts.erase(of, parts.end());
   }
   const bool has_noun = parts.size() == 2 && parts[0] == "invariant";
   if (parts == std::vector<std::string_view>{"invariants"} ||
@@ -167,6 +174,7 @@ tl::expected<YamlNode, WordsError> condition_map(const YamlNode& item, const Pla
     map.entries.push_back({key, place, text_node(std::string(*part), place)});
   };
   add("invariants", condition->invariants);
+  if (condition->invariants && !condition->measure.empty()) add("of", condition->measure_words().of);
   add("at_least", condition->at_least);
   add("at_most", condition->at_most);
   add("is", condition->is);
@@ -236,12 +244,13 @@ YamlNode expectation_in_words(const YamlNode& map) {
     if (child(map, key) != nullptr) text += fmt::format("{}{}{}", before, text_at(map, key), after);
   };
   const bool is_of_invariants = child(map, "invariants") != nullptr;
-  add("invariants", "", child(map, "is") != nullptr ? "" : " holds");
-  if (text == "all holds") text = "invariants hold";
-  if (text == "no-damage holds") text = "no damage";
+  add("invariants", "");
   add("stat", "", " ");
   add("metric", "");
   add("of", " of ");
+  if (is_of_invariants && child(map, "is") == nullptr) text += " holds";
+  if (text == "all holds") text = "invariants hold";
+  if (text == "no-damage holds") text = "no damage";
   add("during", " during ");
   add("at_least", " >= ");
   add("at_most", child(map, "at_least") != nullptr ? " and <= " : " <= ");

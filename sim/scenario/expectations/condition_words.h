@@ -4,7 +4,7 @@
 //   MEASURE >= BOUND        MEASURE at least BOUND       MEASURE >= BOUND and <= BOUND          INVARIANT holds
 //   MEASURE == BOUND        MEASURE is BOUND                                                    INVARIANT is violated
 //                                                                                               no damage
-// A bound on a latency can end with `for successes`.
+// A bound on a latency can end with `for successes`. An invariant can have a scope: INVARIANT of GROUP.
 #pragma once
 
 #include <optional>
@@ -21,7 +21,7 @@ namespace orrery {
 // Each part is a view of the text that was split.
 struct ConditionWords {
   std::optional<std::string_view> invariants;  // a name; "all" and kNoDamage need not be views of the text
-  std::string_view measure;                    // all that precedes the comparison; empty for invariants
+  std::string_view measure;  // all that precedes the comparison; of an invariant, empty unless it has a scope
   std::optional<std::string_view> at_least, at_most, is;
   std::optional<std::string_view> during;   // a window that follows the bound
   std::optional<std::string_view> name;     // after `as`, before or after the bound

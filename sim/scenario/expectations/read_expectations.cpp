@@ -16,6 +16,7 @@
 #include "parts/metrics/fault_delays.h"
 #include "parts/metrics/link_metrics.h"
 #include "patterns/registry.h"
+#include "scenario/checks/invariant_names.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/expectations/measured_operation.h"
@@ -146,7 +147,11 @@ class ExpectationReader {
 
   void read_invariants() {
     read_subject(ExpectationKind::invariants, "invariants");
-    refuse("'invariants'", {"of", "during", "after", "within", "stat", "at_least", "at_most"});
+    refuse("'invariants'", {"during", "after", "within", "stat", "at_least", "at_most"});
+    if (out_.subject == "all")
+      refuse("'invariants: all'", {"of"});
+    else
+      read_of(SelectorUse::nodes);
     read_bounds([](std::string_view value) -> tl::expected<double, ValueError> {
       if (value == kViolated) return 0.0;
       return tl::unexpected(unexpected(in_quotes(kViolated), value));
@@ -161,6 +166,24 @@ class ExpectationReader {
           subject_place("invariants"),
           fmt::format("this system has no invariant {}; expected {}", in_quotes(out_.subject), one_of(known)),
           did_you_mean(out_.subject, known));
+    else if (out_.of && expected_of_.sound != nullptr)
+      check_scope(system_of(expected_of_.sound->groups.front().values));
+  }
+  void check_scope(const SystemGraph& system) {
+    std::vector<std::string_view> checked;
+    for (const GroupSpec& group : system.groups())
+      if (std::ranges::count(invariant_names(system, &group), out_.subject) > 0) checked.push_back(group.name);
+    const auto is_checked = [&](const Selector* term) {
+      Selector whole;
+      whole.group = term->group;
+      return term->text() == whole.text() && std::ranges::count(checked, term->group) > 0;
+    };
+    if (std::ranges::all_of(out_.of->terms(), is_checked)) return;
+    load_.reporter.error(
+        subject_place("of"),
+        fmt::format("the invariant {} cannot be limited to {}", out_.subject, in_quotes(out_.of->text())),
+        checked.empty() ? "it applies only to the whole run"
+                        : fmt::format("name whole groups at which it is checked: {}", one_of(checked)));
   }
 
   void read_metric() {

@@ -215,7 +215,8 @@ constexpr Key kKnob[] = {
 
 constexpr Key kExpectation[] = {
     value("invariants", text, "", "",
-          "Invariant that must never be violated, or all; with `is: violated`, the run must violate it"),
+          "Invariant that must never be violated, or all; with `is: violated`, the run must violate it. "
+          "`of` limits one invariant to some groups"),
     value("metric", text, "", "", "Metric whose value must be within the bounds"),
     value("event", text, "", "", "Event that the selected nodes must record"),
     value("state", text, "", "", "State field that must satisfy the bounds throughout the window"),

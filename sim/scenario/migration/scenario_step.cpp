@@ -12,6 +12,7 @@
 #include "base/text/words.h"
 #include "parts/kit/metric_guards.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/migration/merged_invariants.h"
 #include "scenario/migration/removed_settings.h"
 
 namespace orrery::migration {
@@ -218,6 +219,7 @@ void ScenarioStep::migrate_scenario(YamlNode& root) {
   const std::vector<const YamlNode*> variants = items_at(root, "variants");
   for (const YamlNode* variant : variants) learn(root, text_at(*variant, "id"));
   learn(root);
+  migrate_merged_invariants(root, *respelling_);
   for (YamlEntry& entry : root.entries) migrate_value({entry.key}, entry.value);
   for_each_below(root, "variants", [&](YamlNode& variant) {
     if (YamlNode* set = node_below(variant, "set")) ScenarioStep(*this).migrate_changes(*set);

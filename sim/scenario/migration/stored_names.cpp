@@ -35,7 +35,7 @@ constexpr std::pair<std::string_view, std::string_view> kReleasedDigests[] = {
 bool is_in_name(char letter) { return (letter >= 'a' && letter <= 'z') || letter == '_' || letter == '-'; }
 
 std::string migrated_word(std::string_view word) {
-  if (word != "buried" && word != "copies" && word != "relayed")
+  if (word != "buried" && word != "copies" && word != "end-to-end" && word != "relayed")
     for (const NameKind kind : {NameKind::event, NameKind::fault, NameKind::invariant, NameKind::metric})
       if (std::string current = current_name(kind, word); current != word) return current;
   return std::string(word);

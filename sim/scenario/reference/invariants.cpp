@@ -1,7 +1,6 @@
 #include "scenario/reference/invariants.h"
 
 #include "parts/calls/policies.h"
-#include "parts/kit/no_lost_writes.h"
 #include "parts/kit/program_report.h"
 #include "patterns/registry.h"
 #include "scenario/checks/group_checks.h"
@@ -78,13 +77,12 @@ Entry run_invariant(std::string_view name, std::string_view claim, std::string_v
 }  // namespace
 
 std::vector<Entry> invariant_entries() {
-  std::vector<Entry> entries;
+  std::vector<Entry> entries{
+      run_invariant(kNoLostWrites, kNoLostWritesClaim, kNoLostWritesCounts, has_account),
+      run_invariant(kNoDuplicateWrites, kNoDuplicateWritesClaim,
+                    "every write that the ledger accounts for, and every side effect of an idempotent service",
+                    has_account)};
   for (const NodeKind& kind : node_kinds()) {
-    if (kind.store || kind.consumer) {
-      std::vector<std::unique_ptr<Checker>> of_ledger;
-      of_ledger.push_back(std::make_unique<NoLostWrites>(std::vector<NodeId>()));
-      add_invariants(entries, of_ledger, kind, kind.pattern);
-    }
     for (const ParameterValues& values : probe_configurations(kind)) {
       const CheckedGroup group{.name = "group",
                                .nodes = {NodeId{0}},
@@ -98,19 +96,12 @@ std::vector<Entry> invariant_entries() {
           add_invariants(entries, pattern->make_checkers(group), kind, pattern->name);
     }
   }
-  // The ledger's check has the name of a pattern's checker.
-  const Entry of_services = run_invariant(kEffectsOnce, kEffectsOnceClaim, "", can_be_idempotent);
-  for (Entry& entry : entries) {
-    if (entry.name != of_services.name) continue;
-    entry.summary += ". " + of_services.summary;
-    for (const std::string& owner : of_services.owners) add_once(entry.owners, owner);
-  }
   entries.push_back(run_invariant(kCopiesAgree, kCopiesAgreeClaim, "settled keys that were compared",
                                   [](const NodeKind& kind) { return kind.store.has_value(); }));
   entries.push_back(run_invariant(kAllOrUndone, kAllOrUndoneClaim, "sagas that have ended",
                                   [](const NodeKind& kind) { return kind.caller && kind.caller->has_steps; }));
-  entries.push_back(run_invariant(kNoDamage, kNoDamageClaim, "the final audit, and only if an expectation names it",
-                                  [](const NodeKind& kind) { return kind.store || kind.consumer; }));
+  entries.push_back(
+      run_invariant(kNoDamage, kNoDamageClaim, "the final audit, and only if an expectation names it", has_account));
   entries.push_back(
       run_invariant(kProgramInvariant,
                     "A user's program raises no exception, follows the node protocol, stays within its limits and "

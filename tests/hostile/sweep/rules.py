@@ -16,10 +16,10 @@ RAFT_LIVENESS = "election-liveness commit-liveness"
 SESSION = "read-your-writes monotonic-reads"
 HISTORY = f"linearizability no-lost-writes {SESSION}"
 QUORUM = "quorum-reads monotonic-quorum-reads"
-ARRIVAL = "all-projected all-handled all-relayed end-to-end"
+ARRIVAL = "no-lost-writes"
 EVENTS = f"{ARRIVAL} view-matches-source entity-order"
 MIGRATED = f"{HISTORY} both-sides-agree"
-DELIVERY = "at-least-once-delivery at-most-once-delivery exactly-once-delivery"
+DELIVERY = "exactly-once-delivery"
 
 
 class Facts:
@@ -84,12 +84,12 @@ RULES = [
     Rule("`disk: lose` on a Raft server", f"{RAFT_SAFETY} {RAFT_LIVENESS}", lambda f: f.loses_disk(RAFT)),
     Rule("`disk: lose` on etcd or ZooKeeper", "single-leader tokens-increase no-stale-writes config-order",
          lambda f: f.loses_disk("etcd zookeeper")),
-    Rule("`disk: lose` on a store", f"{MIGRATED} {QUORUM} {EVENTS} commands-once", lambda f: f.loses_disk(STORES)),
+    Rule("`disk: lose` on a store", f"{MIGRATED} {QUORUM} {EVENTS}", lambda f: f.loses_disk(STORES)),
     Rule("`disk: lose` on a shard directory", "one-owner", lambda f: f.loses_disk("shard-directory")),
     Rule("`disk: lose` on a broker", f"{DELIVERY} {EVENTS}", lambda f: f.loses_disk(BROKERS)),
     Rule("`disk: lose` on a controller, which then forgets the replicas that are in sync",
          f"committed-is-durable {DELIVERY} {EVENTS}", lambda f: f.loses_disk("controller")),
-    Rule("`disk: lose` on a read model whose topic has dropped the acknowledged messages", "all-projected",
+    Rule("`disk: lose` on a read model whose topic has dropped the acknowledged messages", ARRIVAL,
          lambda f: f.loses_disk("read-model") and f.reads_broker("read-model") and f.has("topic mqtt-broker")),
     Rule("`disk: lose` on a facade or a migration", "sticky-canary retired-is-silent",
          lambda f: f.loses_disk("facade migration")),
@@ -140,7 +140,7 @@ RULES = [
          lambda f: f.reads_broker("read-model") and f.has("read-model", "projection.idempotent", None, False)),
     Rule("A crash between the two writes of `commit: before-view`", f"{ARRIVAL} view-matches-source",
          lambda f: f.has("read-model", "projection.commit", "before-view") and f.hit("read-model", ENDS)),
-    Rule("A crash between the two writes of `commit: after-view`", "view-matches-source end-to-end",
+    Rule("A crash between the two writes of `commit: after-view`", "view-matches-source",
          lambda f: f.has("read-model", "projection.commit", "after-view") and f.hit("read-model", ENDS)
          and f.has("read-model", "projection.idempotent", None, False)),
     Rule("`confirms: published`", "confirmed-is-checkpointed", lambda f: f.has("relay", "confirms", "published")),
@@ -153,19 +153,19 @@ RULES = [
     Rule("`flush_delay` acknowledges a write that is only in memory", f"{MIGRATED} {EVENTS}",
          lambda f: f.has("database", "flush_delay") and f.hit("database", ENDS)),
     Rule("`idempotent: false` applies every attempt of a call",
-         f"exactly-once commands-once linearizability {SESSION}", lambda f: f.has("*", "calls.*.idempotent", False)),
-    Rule("`event_ids: fresh`", "commands-once", lambda f: f.has("command-handler", "event_ids", "fresh")),
+         f"exactly-once no-duplicate-writes linearizability {SESSION}", lambda f: f.has("*", "calls.*.idempotent", False)),
+    Rule("`event_ids: fresh`", "no-duplicate-writes", lambda f: f.has("command-handler", "event_ids", "fresh")),
     Rule("`expects: nothing`", "valid-aggregates", lambda f: f.has("command-handler", "expects", "nothing")),
     Rule("`history: since-snapshot`, `delete-stream` and `truncate-stream` delete events", EVENTS,
          lambda f: f.has("event-store", "history", "since-snapshot") or f.commands("delete-stream truncate-stream")),
-    Rule("`idempotent` deduplicates only in one running handler", "effects-once",
+    Rule("`idempotent` deduplicates only in one running handler", "no-duplicate-writes",
          lambda f: f.hit("event-handler", ENDS) or f.has_several("event-handler")
          or f.has("event-handler", "idempotent", False)),
-    Rule("`begins_at` with `start_from: earliest` replays old events", "effects-once",
+    Rule("`begins_at` with `start_from: earliest` replays old events", "no-old-events",
          lambda f: f.has("event-handler", "begins_at") and not f.has("event-handler", "start_from", "latest")),
 
     Rule("`start_from: latest` before the first committed offset",
-         f"at-least-once-delivery exactly-once-delivery {EVENTS}",
+         f"exactly-once-delivery {EVENTS}",
          lambda f: f.has("consumer", "start_from", None, "latest")),
     Rule("`retention` deletes unread messages", EVENTS, lambda f: f.has("broker subscriber", "retention")),
     Rule("`acks: leader` or `none`, then a change of the partition leader", ARRIVAL,
@@ -185,7 +185,7 @@ RULES = [
          lambda f: f.has("mqtt-client", "client_id", "shared") and f.has_several("mqtt-client")),
 
     Rule("A facade without `captures`", SESSION, lambda f: f.has("facade", "captures", None)),
-    Rule("`dual_writes`", f"{MIGRATED} single-system-of-record exactly-once commands-once",
+    Rule("`dual_writes`", f"{MIGRATED} single-system-of-record exactly-once no-duplicate-writes",
          lambda f: f.has("facade", "dual_writes", "waited-for", "in-background")),
     Rule("With `feed.outbox: false`, a crash hides writes from a change capture", MIGRATED,
          lambda f: f.has("service", "feed.outbox", False) and f.hit("service", ENDS) and f.has("change-capture")),

@@ -40,7 +40,7 @@ class Report:
         for incident in incidents:
             # The ledger blames the source for whatever a rebuilt view lacks, so a rule must confirm it.
             if "is rebuilt from" in incident["setting"]:
-                self.add("all-projected", incident["text"])
+                self.add("no-lost-writes", incident["text"])
             elif "source" in incident:
                 self.risks.add(f"a copy differs: {incident['cause']}")
             elif incident["setting"]:

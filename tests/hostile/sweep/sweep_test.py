@@ -85,10 +85,10 @@ class Sweep(unittest.TestCase):
     def test_a_rule_explains_only_its_invariants_and_only_with_its_setting(self):
         scenario = {"system": {"bank": {"kind": "command-handler", "event_ids": "fresh"}}, "faults": [],
                     "nemesis": {"of": ["bank"], "kinds": ["crash"]}}
-        self.assertIsNotNone(rules.explanation(scenario, "commands-once"))
+        self.assertIsNotNone(rules.explanation(scenario, "no-duplicate-writes"))
         self.assertIsNone(rules.explanation(scenario, "valid-aggregates"))
         scenario["system"]["bank"]["event_ids"] = "command"
-        self.assertIsNone(rules.explanation(scenario, "commands-once"))
+        self.assertIsNone(rules.explanation(scenario, "no-duplicate-writes"))
 
     @suite.long
     def test_the_command_line(self):

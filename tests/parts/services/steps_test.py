@@ -122,7 +122,7 @@ class StepsTest(MechanismTest):
         expect = [{"invariants": "all"}]
         self.orrery("run", self.scenario(system, expect=expect))
         crashed = self.scenario(system, expect=expect, faults=[{"at": "2s", "crash": "app", "for": "1s"}])
-        self.assertIn("violated: all-handled, no-lost-writes", self.words("run", crashed))
+        self.assertIn("violated: no-lost-writes", self.words("run", crashed))
 
     @suite.slow
     def test_explain_tries_policies_on_a_call_without_a_timeout(self) -> None:

@@ -103,10 +103,10 @@ TEST_CASE(
 TEST_CASE("a view that loses a change or shows one twice is caught") {
   using Checkpoint = Projector::Checkpoint;
   CHECK(broken<GoesOnBehindHoles>("page", crashes("another")) ==
-        Names{"no-lost-writes", "view-matches-source", "all-projected", "copies-agree"});
+        Names{"no-lost-writes", "view-matches-source", "copies-agree"});
   // With this seed, no later write replaces the lost one.
   CHECK(broken<WritesItsPositionApart<Checkpoint::before_view>>("page", crashes("another"), false, 2) ==
-        Names{"no-lost-writes", "view-matches-source", "all-projected"});
+        Names{"no-lost-writes", "view-matches-source"});
   CHECK(broken<WritesItsPositionApart<Checkpoint::after_view>>("page", crashes("another")) ==
         Names{"view-matches-source"});
 }
@@ -117,7 +117,7 @@ TEST_CASE("a view that takes changes in the wrong order, misses the latest, or i
     return std::find(names.begin(), names.end(), name) != names.end();
   };
   CHECK(has(broken<ReadsBackwards>("page", crashes("another")), "entity-order"));
-  CHECK(broken<FallsAsleep>("page", crashes("another")) == Names{"all-projected"});
+  CHECK(broken<FallsAsleep>("page", crashes("another")) == Names{"no-lost-writes"});
   CHECK(has(broken<ServesAnUnfinishedView>("page", crashes("another")), "rebuild-caught-up"));
   CHECK(has(broken<CountsVisitors>("stock", crashes("another")), "queries-change-nothing"));
 }
@@ -198,8 +198,8 @@ std::string relayed_store(const std::string& store, const std::string& broker) {
 TEST_CASE("a relay that drops a change is caught, also while the faults go on") {
   for (const std::string reads : {"outbox", "capture"})
     CHECK(broken<DropsAChange>("relay", relays("reads: " + reads)) ==
-          Names{"all-relayed", "view-matches-source", "all-projected", "no-lost-writes"});
-  CHECK(broken<DropsAChange>("relay", relayed_store("raft, count: 3", "topic")).size() == 4);
+          Names{"no-lost-writes", "view-matches-source"});
+  CHECK(broken<DropsAChange>("relay", relayed_store("raft, count: 3", "topic")).size() == 2);
 }
 
 TEST_CASE("a relay that duplicates changes is caught by a view that applies them") {
@@ -216,13 +216,13 @@ TEST_CASE("a relay that confirms more than it has saved is caught") {
 
 TEST_CASE("a view that stops reading its topic is caught, whatever feeds the topic") {
   for (const std::string broker : {"broker, partitions: 3", "topic", "mqtt-broker"})
-    CHECK(broken<StopsListening>("page", relayed_store("raft, count: 3", broker)) == Names{"all-projected"});
+    CHECK(broken<StopsListening>("page", relayed_store("raft, count: 3", broker)) == Names{"no-lost-writes"});
   const std::string published =
       quiet_system(R"(  shop: { kind: publisher, publishes_to: news, arrivals: constant rate=30/s }
   news: { kind: broker }
   page: { kind: read-model, subscribes_to: news }
 )");
-  CHECK(broken<StopsListening>("page", published) == Names{"all-projected"});
+  CHECK(broken<StopsListening>("page", published) == Names{"no-lost-writes"});
 }
 
 TEST_CASE("a copy that answers readers with less than they have seen is caught") {

@@ -8,9 +8,8 @@
 #include "parts/events/event_sourcing_events.h"
 #include "parts/protocol/service_events.h"
 #include "parts/protocol/store_events.h"
-#include "patterns/event_sourcing/commands_once.h"
 #include "patterns/event_sourcing/conserved_money.h"
-#include "patterns/event_sourcing/effects_once.h"
+#include "patterns/event_sourcing/no_old_events.h"
 #include "patterns/event_sourcing/event_log.h"
 #include "patterns/event_sourcing/store_checkers.h"
 #include "support/fake_context.h"
@@ -112,32 +111,13 @@ TEST_CASE("a transfer that arrives twice is caught") {
             [](Told& told) { told.stored(accounts::kReturned, 7, 3, 20, 2); }) == 1);
 }
 
-TEST_CASE("a command that is carried out twice, lost, or acknowledged for nothing is caught") {
-  const auto acknowledged = [](Told& told) {
-    const std::int64_t operation = told.client.invoke(accounts::kDeposit, 7, 50);
-    told.stored(accounts::kDeposited, 7, 1, 50, operation);
-    told.client.complete(operation, Outcome::ok, 50, 1);
-  };
-  const CommandsOnce::Parties clients{{{kClient, {}}}};
-  CHECK(violations<CommandsOnce>(
-            acknowledged, [](Told& told) { told.stored(accounts::kDeposited, 7, 2, 50, 1); }, clients) == 1);
-  CHECK(violations<CommandsOnce>(
-            acknowledged, [](Told& told) { told.store.record(store::kLogRecovered, kNoNode, 0, 0, 0); }, clients) == 1);
-  CHECK(violations<CommandsOnce>(
-            acknowledged,
-            [](Told& told) { told.client.complete(told.client.invoke(accounts::kDeposit, 7, 1), Outcome::ok, 0, 1); },
-            clients) == 1);
-}
-
-TEST_CASE("an event handler that acts twice, or on the past, is caught") {
+TEST_CASE("an event handler that acts on the past is caught") {
   const auto begins = [](Told& told) {
     told.store.record(kSubscriptionBegan, kMailer, 0, 2, 0);
     told.acted(2, 42);
   };
   const std::vector<NodeId> handlers{kMailer};
-  CHECK(violations<EffectsOnce>(
-            begins, [](Told& told) { told.acted(3, 42); }, handlers) == 1);
-  CHECK(violations<EffectsOnce>(
+  CHECK(violations<NoOldEvents>(
             begins, [](Told& told) { told.acted(1, 43); }, handlers) == 1);
 }
 

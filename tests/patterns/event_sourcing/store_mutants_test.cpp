@@ -183,7 +183,7 @@ TEST_CASE("a bank on an event store keeps every rule, whoever crashes") {
 TEST_CASE("an event store that changes what was stored is caught") {
   CHECK(has(broken<RepeatsItsLatestEvents>("ledger", kBankThatCrashes), "dense-versions"));
   CHECK(has(broken<RewritesItsPast>("ledger", kBankThatCrashes), "immutable-log"));
-  CHECK(has(broken<ForgetsItsLatestEvents>("ledger", kBankThatCrashes), "commands-once"));
+  CHECK(has(broken<ForgetsItsLatestEvents>("ledger", kBankThatCrashes), "no-lost-writes"));
 }
 
 TEST_CASE("an event store that ignores versions, or keeps snapshots under a wrong one, is caught") {
@@ -193,14 +193,14 @@ TEST_CASE("an event store that ignores versions, or keeps snapshots under a wron
 
 TEST_CASE("a command handler that makes money is caught, and an event handler that acts twice") {
   CHECK(broken<RoundsUp>("bank", kBankThatCrashes) == Broken{"conserved-money"});
-  CHECK(broken<HandlesTwice>("mailer", kBankThatCrashes) == Broken{"effects-once"});
+  CHECK(broken<HandlesTwice>("mailer", kBankThatCrashes) == Broken{"no-duplicate-writes"});
 }
 
 TEST_CASE("a command that is lost behind a facade, or stored again for a redelivered event, is caught") {
   CHECK(broken<EventStore>("ledger", kBankBehindFacade).empty());
-  CHECK(has(broken<StoresNothing>("ledger", kBankBehindFacade), "commands-once"));
+  CHECK(has(broken<StoresNothing>("ledger", kBankBehindFacade), "no-lost-writes"));
   CHECK(broken<CommandHandler>("bank", kRedeliveredCommands).empty());
-  CHECK(has(broken<DrawsFreshIds>("bank", kRedeliveredCommands), "commands-once"));
+  CHECK(has(broken<DrawsFreshIds>("bank", kRedeliveredCommands), "no-duplicate-writes"));
 }
 
 TEST_CASE("an event handler that stops reading its source is caught") {
@@ -219,7 +219,7 @@ system:
   mailer: { kind: event-handler, subscribes_to: news }
 )";
   CHECK(broken<EventHandler>("mailer", kMails).empty());
-  CHECK(broken<StopsReading>("mailer", kMails) == Broken{"all-handled"});
+  CHECK(broken<StopsReading>("mailer", kMails) == Broken{"no-lost-writes"});
 }
 
 TEST_CASE("a saga that repeats a transfer on a store other than an event store is caught") {

@@ -311,9 +311,12 @@ TEST_CASE("what is put aside or was deleted breaks no promise of a consumer, whe
   for (const std::string from : {"earliest", "latest"}) {
     const std::string text = with(kShortMemory, "FROM", from);
     // The messages that retention deletes are lost, but not through the consumer.
-    CHECK(broken<ConsumerWith<GroupInbox>>("biller", text, true) ==
-          std::vector<std::string>{"all-handled", "no-lost-writes"});
-    CHECK(is_caught<ConsumerWith<CommitsTheOtherWay>>("at-least-once-delivery", "biller", text));
+    const auto skips = [](const RunResult& result) {
+      const auto account = std::ranges::find(result.data.accounts, "biller", &DataAccount::group);
+      return std::ranges::count_if(account->losses, [](const DataIncident& loss) { return loss.text.contains("skipped"); });
+    };
+    CHECK(skips(mutant_result<ConsumerWith<GroupInbox>>("biller", text)) == 0);
+    CHECK(skips(mutant_result<ConsumerWith<CommitsTheOtherWay>>("biller", text)) > 0);
   }
 }
 
@@ -344,7 +347,7 @@ TEST_CASE("a topic that hands out too many messages, or one that was acknowledge
   CHECK(broken_by<KnowsNoLimit>("orders") == std::vector<std::string>{"delivery-limits"});
   CHECK(broken_by<ForgetsAcknowledgements>("orders") == std::vector<std::string>{"delivery-limits"});
   CHECK(broken_by<PassesSomeBy>("orders") ==
-        std::vector<std::string>{"all-handled", "no-skipped-messages", "no-lost-writes"});
+        std::vector<std::string>{"no-lost-writes"});
 }
 
 TEST_CASE("the right broker and consumer pass the checkers that the mutants fail, whichever way they commit") {
@@ -372,9 +375,9 @@ TEST_CASE("a coordinator that takes positions of former owners, or names several
 
 TEST_CASE("a consumer that commits at the wrong end of its work breaks its promise in a crash") {
   CHECK(
-      is_caught<ConsumerWith<CommitsTheOtherWay>>("at-least-once-delivery", "mailer", with(kTopic, "COMMIT", "after")));
+      is_caught<ConsumerWith<CommitsTheOtherWay>>("no-lost-writes", "mailer", with(kTopic, "COMMIT", "after")));
   CHECK(
-      is_caught<ConsumerWith<CommitsTheOtherWay>>("at-most-once-delivery", "mailer", with(kTopic, "COMMIT", "before")));
+      is_caught<ConsumerWith<CommitsTheOtherWay>>("no-duplicate-writes", "mailer", with(kTopic, "COMMIT", "before")));
 }
 
 TEST_CASE("a consumer that does not keep to the order of the log is caught") {

@@ -175,13 +175,12 @@ TEST_CASE("forty seeds of trouble with the network while slots of a Redis Cluste
   }
 }
 
-TEST_CASE("checkers catch a second owner, a lost write and one that is done twice") {
+TEST_CASE("checkers catch a second owner and a lost write") {
   const NodeId user{0}, one{1}, two{2}, directory{3};
   FakeRun run({"user", "shard-1", "shard-2", "directory"});
   OneOwner owner({one, two}, {directory});
   NoLostWrites lost({user});
-  NoDuplicateWrites once({one, two});
-  for (Checker* checker : std::initializer_list<Checker*>{&owner, &lost, &once}) run.add_sink(*checker);
+  for (Checker* checker : std::initializer_list<Checker*>{&owner, &lost}) run.add_sink(*checker);
   FakeContext client(run, user), first(run, one), second(run, two), placing(run, directory);
   placing.record(kPlaced, one, 0, 10, 1);
   first.record(kStored, kNoNode, 7, 7, 1);
@@ -196,11 +195,6 @@ TEST_CASE("checkers catch a second owner, a lost write and one that is done twic
   CHECK(lost.violations().empty());
   client.complete(client.invoke(client_history::kGet, 7, 0), Outcome::ok, 0, 4);
   CHECK(lost.violations().size() == 1);
-
-  first.record(service::kEffectApplied, user, 1, 99, 0);
-  CHECK(once.violations().empty());
-  second.record(service::kEffectApplied, user, 1, 99, 0);
-  CHECK(once.violations().size() == 1);
 }
 
 // A leader that was away when its set gave the key away finds writes from before in its log.

@@ -1,9 +1,10 @@
-// A planted bug at each hop of composed/shop breaks the end-to-end invariant.
+// A planted bug at each hop of composed/shop breaks an invariant of the ledger.
 #include <catch2/catch.hpp>
 
 #include "parts/data/orders.h"
 #include "parts/pubsub/kafka/broker_messages.h"
 #include "patterns/cqrs/relay_mutants.h"
+#include "run/checks.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
@@ -82,7 +83,7 @@ Maker as() {
   return [](const NodeKind& /*kind*/, const ParameterValues& values) { return std::make_unique<Mutant>(values); };
 }
 
-// The first violation of the invariant on a quiet day; empty if there is none.
+// The expectations and the invariants that fail on a quiet day.
 std::string violation(std::string_view group_name, const Maker& make) {
   auto scenario = load_scenario(ORRERY_SOURCE_DIR "/scenarios/composed/shop.yaml");
   REQUIRE(scenario);
@@ -92,26 +93,25 @@ std::string violation(std::string_view group_name, const Maker& make) {
   group.kind = &kind;
   const auto result = launch([&] { return run_scenario(*scenario, {.seed = 1, .until = {}, .sinks = {}}); });
   REQUIRE(result);
-  const auto found = std::ranges::find(result->invariants, "end-to-end", &InvariantFinding::name);
-  REQUIRE(found != result->invariants.end());
-  CHECK(found->exercised > 1000);
-  return found->breaches.empty() ? "" : found->breaches.front().text;
+  std::string failed;
+  for (const Check& check : checks_of(*result))
+    if (check.verdict == Verdict::failed && check.subject != Check::Subject::harm) failed += check.name + "; ";
+  return failed;
 }
 
 }  // namespace
 
-TEST_CASE("a planted bug at each hop of the shop breaks the end-to-end invariant (sampled)", "[slow]") {
-  using Catch::Matchers::EndsWith;
+TEST_CASE("a planted bug at each hop of the shop breaks an invariant of the ledger (sampled)", "[slow]") {
   CHECK(violation("relay", as<MiscountingRelay<copies_of<1>>>()).empty());
   for (const std::string_view hop :
        sample(std::array{"proxy", "front", "facade", "monolith", "orders", "router", "shard"}, 7)) {
     INFO(hop);
-    CHECK_THAT(violation(hop, with(confirms_at_once)), EndsWith("confirmed but never stored"));
+    CHECK(violation(hop, with(confirms_at_once)).contains("no-lost-writes"));
   }
-  CHECK_THAT(violation("relay", as<MiscountingRelay<copies_of<0>>>()), EndsWith("confirmed but never published"));
-  CHECK_THAT(violation("relay", as<MiscountingRelay<copies_of<2>>>()), EndsWith("a second time"));
-  CHECK_THAT(violation("news", with(corrupts_a_message)), EndsWith("confirmed but never shown"));
-  CHECK_THAT(violation("page", with(skips_a_message)), EndsWith("confirmed but never shown"));
+  CHECK(violation("relay", as<MiscountingRelay<copies_of<0>>>()).contains("no-lost-writes"));
+  CHECK(violation("relay", as<MiscountingRelay<copies_of<2>>>()).contains("no-duplicate-writes of relay"));
+  CHECK(violation("news", with(corrupts_a_message)).contains("copies-agree"));
+  CHECK(violation("page", with(skips_a_message)).contains("no-lost-writes"));
 }
 
 }  // namespace orrery::test

@@ -82,8 +82,6 @@ class FinalDataTest(ProgramTest):
 
     def test_no_invariant_holds_beside_a_count_that_contradicts_it(self):
         self.assertEqual(self.accounts(self.design("shard-retries"), 1)["shard"]["duplicated"], 18)
-        self.assertEqual(self.states["no-duplicate-writes"], "not promised")
-        self.accounts(self.design("shard-retries", "{ invariants: no-duplicate-writes }"), 1)
         self.assertEqual(self.states["no-duplicate-writes"], "violated")
 
     @suite.slow

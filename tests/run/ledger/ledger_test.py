@@ -59,8 +59,8 @@ class LedgerTest(ProgramTest):
         file = DESIGNS / "charged-twice.yaml"
         self.assertEqual(self.accounts(file, 1)["pay"]["duplicated"], self.metric("double_effects", "pay"))
         self.assertGreater(self.accounts(file, 1, "--set", "system.pay.idempotent=false")["pay"]["duplicated"], 0)
-        self.assertNotIn("effects-once", [one["name"] for one in self.result["invariants"]])
-        self.accounts(self.design("charged-twice", "{ invariants: effects-once, is: violated }"), 0)
+        self.assertIn("no-duplicate-writes", [one["name"] for one in self.result["invariants"] if one["violations"]])
+        self.accounts(self.design("charged-twice", "{ invariants: no-duplicate-writes, is: violated }"), 0)
         bound = "{ metric: double_effects, of: pay, at_least: 1 }"
         self.accounts(self.design("charged-twice", "{ invariants: all }", bound), 0)
 

@@ -53,7 +53,7 @@ TEST_CASE("an invariant's name stands for one claim, whatever the settings") {
     INFO(invariant->name);
     CHECK(names.insert(invariant->name).second);
   }
-  for (const char* name : {"at-most-once-delivery", "exactly-once-delivery", "key-order", "confirmed-is-checkpointed",
+  for (const char* name : {"no-duplicate-writes", "exactly-once-delivery", "key-order", "confirmed-is-checkpointed",
                            "committed-is-durable"})
     CHECK(names.contains(name));
 }

@@ -58,7 +58,7 @@ class Fuzz(SearchTest):
         example = self.finding(report, "view-matches-source")["example"]
         self.write("all.yaml", example["scenario_text"])
         violated = {one["name"] for one in self.json("run", "all.yaml")["runs"][0]["invariants"] if one["violations"]}
-        self.assertLess({"all-projected", "no-lost-writes"}, violated)
+        self.assertLess({"no-lost-writes"}, violated)
         self.assertEqual({"view-matches-source", *example["also_violates"]}, violated)
         self.assertEqual({one["name"] for one in report["variants"][0]["invariants"] if one["violated"]}, violated)
         cases = ElementTree.parse(self.folder / "out.xml").iterfind(".//testcase[failure]")

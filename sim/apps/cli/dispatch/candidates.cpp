@@ -7,7 +7,7 @@
 #include "apps/cli/common/loading.h"
 #include "base/core/form.h"
 #include "parts/calls/policies.h"
-#include "run/invariants.h"
+#include "scenario/checks/invariant_names.h"
 #include "scenario/library.h"
 #include "study/experiment/catalog.h"
 #include "teaching/exercise/catalog.h"
@@ -35,12 +35,8 @@ std::vector<std::string> variants_of(const Scenario& scenario) {
 }
 
 std::vector<std::string> invariants_of(const Scenario& scenario) {
-  std::vector<std::string> names;
-  for (const InvariantFinding& invariant : Invariants(scenario).findings()) names.push_back(invariant.name);
-  const bool has_data = std::ranges::any_of(
-      scenario.groups, [](const Group& group) { return group.kind->store || group.kind->consumer; });
-  if (has_data && std::ranges::count(names, "no-lost-writes") == 0) names.emplace_back("no-lost-writes");
-  return names;
+  if (scenario.groups.empty()) return {};
+  return invariant_names(system_of(scenario.groups.front().values));
 }
 
 std::vector<std::string> settings_of(const Scenario& scenario) {

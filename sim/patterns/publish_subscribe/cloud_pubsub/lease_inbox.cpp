@@ -155,13 +155,6 @@ void LeaseInbox::finish(Context& ctx, Receipt receipt, const StoredEvent& event,
     const bool is_instant = client_.received(slot) == ctx.clock() && !has_backoff_;
     return respond(ctx, is_instant ? FailurePolicy::kBackoffMin : Duration(), slot, Response::nack);
   }
-  journal(ctx).handled(ctx.self(), event, Handling::processed);
-  if (verdict == Verdict::applied)
-    ctx.record(service::kEffectApplied,
-               {.caller = event.origin.client,
-                .operation = event.origin.operation,
-                .idempotency_key = idempotency_key(event.effect, index(client_.subscription())),
-                .client = event.origin.client});
   respond(ctx, acknowledges_after_, slot, Response::ack);
 }
 

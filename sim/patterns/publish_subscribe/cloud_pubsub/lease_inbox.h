@@ -41,7 +41,7 @@ class LeaseInbox final : public Inbox {
   void finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) override;
   void settle(Context& ctx) override;
   NodeId subscription(const Context&) const override { return client_.subscription(); }
-  bool source_gives_up() const override { return true; }
+  Custody custody() const override { return {.source_gives_up = true}; }
   bool is_closing(const Context& ctx) const override { return ctx.is_stopping() || is_blocked_; }
   bool has_drained() const override { return is_closed_; }
   void audit(Context& ctx, Audit& audit) const override { client_.audit(ctx.self(), audit); }

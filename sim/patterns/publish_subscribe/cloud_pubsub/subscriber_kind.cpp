@@ -5,8 +5,8 @@
 #include "parts/events/consumer_events.h"
 #include "parts/events/topic_links.h"
 #include "parts/pubsub/broker_events.h"
-#include "parts/pubsub/changes_arrive.h"
 #include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/stalled_changes.h"
 #include "patterns/publish_subscribe/cloud_pubsub/lease_inbox.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
@@ -151,7 +151,7 @@ std::string subscriber_misfit(const GroupSpec& group) {
 
 std::vector<std::unique_ptr<Checker>> subscriber_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
-  checkers.push_back(std::make_unique<ChangesArrive>(group));
+  checkers.push_back(std::make_unique<StalledChanges>(group));
   const bool has_own = group.values->word("subscription") == "own";
   const bool is_pushed = group.values->word("delivery") == "push";
   const std::vector<NodeId> nodes = subscribed_nodes(group);
@@ -163,7 +163,6 @@ std::vector<std::unique_ptr<Checker>> subscriber_checkers(const CheckedGroup& gr
   }
   checkers.push_back(std::make_unique<DeliveryLimits>(group.nodes, topic,
                                                       is_pushed ? 0 : group.values->integer("max_in_flight"), has_own));
-  checkers.push_back(std::make_unique<NoSkippedMessages>(group.nodes, topic, has_own));
   return checkers;
 }
 

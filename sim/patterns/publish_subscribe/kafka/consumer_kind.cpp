@@ -6,8 +6,8 @@
 #include "parts/events/consumer_events.h"
 #include "parts/events/topic_links.h"
 #include "parts/pubsub/broker_events.h"
-#include "parts/pubsub/changes_arrive.h"
 #include "parts/pubsub/handout_events.h"
+#include "parts/pubsub/stalled_changes.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/followed_products.h"
 #include "patterns/publish_subscribe/kafka/group_inbox.h"
@@ -120,18 +120,14 @@ std::string consumer_misfit(const GroupSpec& group) {
 }
 
 std::vector<std::unique_ptr<Checker>> consumer_checkers(const CheckedGroup& group) {
-  using Promise = DeliveryPromise::Promise;
-  const std::string& commit = group.values->word("commit");
-  const Promise promise = commit == "before"  ? Promise::at_most_once
-                          : commit == "after" ? Promise::at_least_once
-                                              : Promise::exactly_once;
   std::vector<std::unique_ptr<Checker>> checkers;
-  checkers.push_back(std::make_unique<DeliveryPromise>(group.nodes, promise));
+  if (group.values->word("commit") == "with-results")
+    checkers.push_back(std::make_unique<ExactlyOnceDelivery>(group.nodes));
   checkers.push_back(std::make_unique<PartitionOrder>(group.nodes));
   checkers.push_back(std::make_unique<OneOwner>(group.nodes));
   if (group.values->word("isolation") == "read-committed")
     checkers.push_back(std::make_unique<CommittedReads>(group.nodes, subscribed_nodes(group)));
-  checkers.push_back(std::make_unique<ChangesArrive>(group));
+  checkers.push_back(std::make_unique<StalledChanges>(group));
   return checkers;
 }
 

@@ -177,6 +177,10 @@ std::optional<Inbox::Taken> GroupInbox::take(Context&) {
   activity_ = Activity::taken;
   Work& work = batch_.front();
   work.receipt = ++last_receipt_;
+  return taken_of(work);
+}
+
+Inbox::Taken GroupInbox::taken_of(const Work& work) const {
   return Taken{work.receipt, work.message.event, parked_keys_.contains(work.message.event.key),
                LogPlace{work.partition, work.message.offset}.number()};
 }
@@ -202,41 +206,23 @@ void GroupInbox::finish(Context& ctx, Receipt receipt, const StoredEvent& event,
   if (verdict == Verdict::block || verdict == Verdict::abandon) return abandon_batch(ctx);
   Work work = pop_batch();
   if (verdict == Verdict::dead_letter || verdict == Verdict::skip) {
-    journal(ctx).handled(ctx.self(), event, values_.has("dead_letters_to") ? Handling::set_aside : Handling::discarded);
     if (values_.boolean("sequenced_dead_letters") && parked_keys_.insert(event.key).second)
       keys_to_commit_.push_back(event.key);
   } else if (transactional_) {
     work.message.event = event;
     publish_in_transaction(ctx, work);
-  } else {
-    journal(ctx).forwarded(ctx.self(), event, effect_of(event));
-    journal(ctx).handled(ctx.self(), event, Handling::processed);
-    if (verdict == Verdict::applied)
-      ctx.record(service::kEffectApplied, {.caller = event.origin.client,
-                                           .operation = event.origin.operation,
-                                           .idempotency_key = effect_of(event),
-                                           .client = event.origin.client});
   }
   begin_next(ctx);
 }
 
 void GroupInbox::on_result(Context& ctx, Receipt receipt) {
-  const auto found = std::ranges::find(published_, receipt, &Work::receipt);
-  journal(ctx).handled(ctx.self(), found->message.event, Handling::processed);
-  published_.erase(found);
+  published_.erase(std::ranges::find(published_, receipt, &Work::receipt));
   if (published_.empty() && batch_.empty() && !is_busy() && !commits_first() && !committing_) begin_next(ctx);
 }
 
 // The same for every consumer of the group, and another for each group.
 IdempotencyKey GroupInbox::effect_of(const StoredEvent& event) const {
   return idempotency_key(event.effect, index(group_));
-}
-
-void GroupInbox::note(Context& ctx, const EventOf<consuming::MessageDone>& event, const Work& work) {
-  ctx.record(event, {.client = work.message.event.origin.client,
-                     .operation = work.message.event.origin.operation,
-                     .number = LogPlace{work.partition, work.message.offset}.number(),
-                     .key = work.message.event.key});
 }
 
 void GroupInbox::settle(Context& ctx) {

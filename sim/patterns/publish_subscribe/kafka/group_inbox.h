@@ -41,7 +41,9 @@ class GroupInbox : public Inbox, private pubsub::ProducerOwner {
   void on_pending(Context& ctx, Receipt receipt) override;
   void finish(Context& ctx, Receipt receipt, const StoredEvent& event, Verdict verdict) override;
   void settle(Context& ctx) override;
-  bool is_transactional() const override { return commits_with_results(); }
+  Custody custody() const override {
+    return {.keeps_dead_letters = keeps_dead_letters_, .is_transactional = commits_with_results()};
+  }
   bool is_closing(const Context&) const override { return shutdown_ != Shutdown::none && !commits_first(); }
   bool has_drained() const override { return shutdown_ == Shutdown::left && published_.empty(); }
   void audit(Context& ctx, Audit& audit) const override;
@@ -104,7 +106,7 @@ class GroupInbox : public Inbox, private pubsub::ProducerOwner {
   Work pop_batch();
   void on_result(Context& ctx, Receipt receipt);
   IdempotencyKey effect_of(const StoredEvent& event) const;
-  void note(Context& ctx, const EventOf<consuming::MessageDone>& event, const Work& work);
+  Taken taken_of(const Work& work) const;
 
   // Transactions: group_transactions.cpp.
   void start_transactions(Context& ctx);
@@ -114,6 +116,7 @@ class GroupInbox : public Inbox, private pubsub::ProducerOwner {
   void begin_batch_anew(Context& ctx);
 
   const ParameterValues values_;
+  const bool keeps_dead_letters_ = values_.has("dead_letters_to");
   const bool commits_before_, commits_with_results_, is_cooperative_;
   const Duration commit_every_;
   const pubsub::GroupCoordinator::Settings group_settings_;

@@ -1,6 +1,6 @@
 // `commit: with-results`: the results and the offsets of a batch are one transaction.
 
-#include "parts/events/consumer_events.h"
+#include "parts/consumer/work_report.h"
 #include "parts/pubsub/broker_events.h"
 #include "patterns/publish_subscribe/kafka/group_inbox.h"
 
@@ -25,8 +25,12 @@ void GroupInbox::publish_in_transaction(Context& ctx, const Work& work) {
   result.effect = effect_of(result);
   note_published(ctx, values_, LinkType::publishes, work.message.event);
   journal(ctx).forwarded(ctx.self(), work.message.event, result.effect);
-  journal(ctx).handled(ctx.self(), work.message.event, Handling::provisional);
-  note(ctx, kResultPublished, work);
+  const Taken taken = taken_of(work);
+  WorkReport(taken).stage(ctx);
+  ctx.record(kResultPublished, {.client = result.origin.client,
+                                .operation = result.origin.operation,
+                                .number = taken.number,
+                                .key = result.key});
   if (transactional_) transactional_->publish(ctx, result);
 }
 
@@ -39,7 +43,7 @@ void GroupInbox::on_transaction_ended(Context& ctx, TransactionClient::Outcome o
   committing_.reset();
   to_commit_.clear();
   for (const Work& work : std::exchange(published_, {}))
-    if (outcome != TransactionClient::Outcome::refused) note(ctx, consuming::kMessageDone, work);
+    if (outcome != TransactionClient::Outcome::refused) WorkReport(taken_of(work)).commit(ctx);
   if (outcome == TransactionClient::Outcome::refused) {
     // A cooperative member that is joining must not go on behind results that nobody will see.
     give_up_partitions(ctx);

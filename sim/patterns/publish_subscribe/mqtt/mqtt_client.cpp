@@ -7,6 +7,7 @@
 
 #include "parts/calls/spans.h"
 #include "parts/clients/client_events.h"
+#include "parts/consumer/work_report.h"
 #include "parts/data/journal.h"
 #include "parts/events/consumer_events.h"
 #include "parts/protocol/service_events.h"
@@ -182,16 +183,10 @@ void MqttClient::on_delivery(Context& ctx, const MqttPublish& publish) {
   if (message.what == kAnnounce) {
     ctx.expose(kAnnounced, message.value == kSaysOnline ? kOnline : kOffline);
   } else if (!is_known) {
-    journal(ctx).handled(ctx.self(), message, Handling::processed);
-    StoredEvent processed = message;
-    spans::end_processing(ctx, processed, Span::End::ok);
-    ctx.record(consuming::kMessageBegun, {.client = message.origin.client, .operation = message.origin.operation});
-    ctx.record(service::kEffectApplied, {.caller = message.origin.client,
-                                         .operation = message.origin.operation,
-                                         .idempotency_key = idempotency_key(message.effect, client_),
-                                         .client = message.origin.client});
-    ctx.record(consuming::kMessageDone,
-               {.client = message.origin.client, .operation = message.origin.operation, .key = message.key});
+    WorkReport work({.event = message});
+    work.begin(ctx);
+    work.take_effect(ctx, {message.origin.client, idempotency_key(message.effect, client_)});
+    work.finish(ctx, WorkQueue::Verdict::applied);
   }
   connection_.acknowledge(ctx, publish.qos, publish.id);
 }

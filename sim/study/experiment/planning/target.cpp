@@ -29,6 +29,9 @@ ConditionText read_condition_words(Reporter& reporter, const YamlNode& node) {
   }
   if (words->invariants && words->is) reporter.error(place_of(*words->is), std::string(kOnlyHolding));
   if (words->invariants && words->covered) reporter.error(place_of(*words->covered), std::string(kOnlyHolding));
+  if (words->invariants && !words->measure.empty())
+    reporter.error(place_of(words->measure), "a target cannot limit an invariant to some groups",
+                   "bound a metric of the group instead, such as data_lost of GROUP <= 0");
   if (words->invariants) return {.invariants = std::string(*words->invariants)};
   if (words->is && (words->at_least || words->at_most))
     reporter.error(place_of(*words->is), "an exact value cannot be combined with another bound");

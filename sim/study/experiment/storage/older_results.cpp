@@ -74,9 +74,32 @@ class NameMigration {
       return std::ranges::count(measures, subject) > 0 ? migration::migrated_words(subject)
                                                        : migration::migrated_sentence(subject);
     });
+    if (has_table(database_, "diagnoses")) merge_invariants();
   }
 
  private:
+  // Several old invariants have one name now. A run keeps the worst of their states, with the sum of its counts.
+  void merge_invariants() {
+    constexpr std::string_view kRank =
+        "instr(',not_exercised,held,not_checked,expected_violations,violations,', ',' || {}.kind || ',')";
+    const std::string own = fmt::format(kRank, "diagnoses"), other = fmt::format(kRank, "other");
+    const std::string old_rows = fmt::format("FROM diagnoses WHERE subject = ?1 AND {} > 0", own);
+    Statement add(database_, fmt::format("INSERT INTO diagnoses SELECT level, seed, kind, ?2, value {} "
+                                         "ON CONFLICT DO UPDATE SET value = value + excluded.value",
+                                         old_rows));
+    Statement remove(database_, "DELETE " + old_rows);
+    for (const migration::Rename& rename : migration::renames()) {
+      if (rename.kind != migration::NameKind::invariant) continue;
+      add.bind(1, rename.old_name).bind(2, rename.name).run();
+      remove.bind(1, rename.old_name).run();
+    }
+    Statement(database_, fmt::format("DELETE FROM diagnoses WHERE {0} > 0 AND EXISTS (SELECT 1 FROM diagnoses AS other "
+                                     "WHERE (other.level, other.seed, other.subject) = (diagnoses.level, "
+                                     "diagnoses.seed, diagnoses.subject) AND {1} > {0})",
+                                     own, other))
+        .run();
+  }
+
   // The tree of a level's scenario, as it was stored.
   const YamlNode& scenario_at(std::int64_t level) {
     const std::int64_t number = database_.number(fmt::format("SELECT scenario FROM levels WHERE level = {}", level));

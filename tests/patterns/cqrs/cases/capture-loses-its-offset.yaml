@@ -15,7 +15,7 @@ variants:
   - { id: database, set: { system.db.kind: database } }
 expect:
   - { invariants: all, variant: slot }
-  - { invariants: all-relayed, is: violated, variant: latest }
+  - { invariants: no-lost-writes, is: violated, variant: latest }
   - { invariants: all, variant: snapshot }
   - { invariants: all, variant: database }
   - { metric: changes_relayed, of: capture, during: 5s..8s, at_least: 55 }

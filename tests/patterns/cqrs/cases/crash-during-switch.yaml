@@ -11,6 +11,6 @@ faults:
   - { at: 1170ms, crash: view, for: 10ms }
   - { at: 2s, rebuild: view }
 expect:
-  - { invariants: all-projected }
+  - { invariants: no-lost-writes }
   - { event: rebuild_ended, of: each view, during: 1s..1170ms, at_least: 1 }
   - { event: projected_anew, of: each view, during: 2s..3s, at_least: 19 }

@@ -20,7 +20,7 @@ faults:
   - { at: 5s, rebuild: direct }
 expect:
   - { invariants: all }
-  - { invariants: all-projected }
+  - { invariants: no-lost-writes }
   - { invariants: rebuild-caught-up }
   - { metric: changes_applied, of: page, at_least: 280 }
   - { metric: changes_applied, of: direct, at_least: 280 }

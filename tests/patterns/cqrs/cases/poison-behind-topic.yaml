@@ -12,8 +12,8 @@ system:
 faults:
   - { at: 5s, crash: orders }
 expect:
-  - { invariants: all-projected, is: violated }
-  - { invariants: all-relayed }
+  - { invariants: no-lost-writes, of: page and skipper, is: violated }
+  - { invariants: no-lost-writes, of: relay }
   - { metric: changes_applied, of: skipper, at_least: 170 }
   - { metric: changes_applied, of: page, at_most: 120 }
 accept: [failed requests at user]

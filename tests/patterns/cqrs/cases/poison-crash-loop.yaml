@@ -8,4 +8,4 @@ system:
 expect:
   - { event: change_failed, of: page, at_least: 5 }
   - { metric: changes_applied, of: page, at_most: 40 }
-  - { invariants: all-projected, is: violated }
+  - { invariants: no-lost-writes, is: violated }

@@ -10,7 +10,7 @@ faults:
   - { at: 1s, pause: news, for: 1s }
 expect:
   - { invariants: all }
-  - { invariants: all-projected }
+  - { invariants: no-lost-writes }
   - { invariants: view-matches-source, is: violated }
   - { metric: changes_applied, of: page, at_least: 155, at_most: 160 }
   - { metric: changes_applied, of: naive, at_least: 161 }

@@ -10,4 +10,4 @@ system:
   page: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }
 expect:
   - { invariants: all }
-  - { invariants: all-projected }
+  - { invariants: no-lost-writes }

@@ -15,5 +15,5 @@ variants:
   - { id: deposits, title: Deposits, set: { system.store.data: accounts, system.user.operation: deposit, system.user.value: 5 } }
 expect:
   - { invariants: all, variant: values }
-  - { invariants: all-projected, is: violated, variant: deposits }
+  - { invariants: no-lost-writes, is: violated, variant: deposits }
   - { event: message_superseded, of: page, at_least: 1 }

@@ -10,5 +10,5 @@ faults:
   - { at: 2s, crash: bus, for: 500ms }
 expect:
   - { invariants: view-matches-source, is: violated }
-  - { invariants: all-projected, is: violated }
+  - { invariants: no-lost-writes, is: violated }
 accept: [half-done operations at shop, failed requests at user]

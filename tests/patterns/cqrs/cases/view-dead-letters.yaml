@@ -25,5 +25,5 @@ expect:
   - { event: rebuild_ended, of: page, is: 1 }
   - { metric: handled, of: operator, is: 9 }
   - { metric: reprocessed, of: operator, is: 0 }
-  - { invariants: all-projected, is: violated }
+  - { invariants: no-lost-writes, is: violated }
 accept: [wrong data at page]

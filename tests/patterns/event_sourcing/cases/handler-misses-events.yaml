@@ -13,7 +13,7 @@ variants:
   - { id: blocked, title: Blocked, set: { system.mailer.poison_key: 2, system.mailer.max_attempts: 1, system.mailer.on_failure: block } }
   - { id: skips, title: Skips, set: { system.mailer.poison_key: 2, system.mailer.on_poison: skip } }
 expect:
-  - { invariants: all-handled, is: violated, variant: down }
+  - { invariants: no-lost-writes, is: violated, variant: down }
   - { invariants: all, variant: slow }
   - { invariants: all, variant: blocked }
   - { invariants: all, variant: skips }

@@ -9,6 +9,6 @@ variants:
   - { id: earliest, title: Start from earliest, set: {} }
   - { id: latest, title: Start from latest, set: { system.mailer.start_from: latest } }
 expect:
-  - { invariants: effects-once, is: violated, variant: earliest }
+  - { invariants: no-old-events, is: violated, variant: earliest }
   - { invariants: all, variant: latest }
   - { metric: events_handled, of: mailer, variant: latest, at_least: 38 }

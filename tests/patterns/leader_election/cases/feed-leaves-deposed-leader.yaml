@@ -15,5 +15,5 @@ faults:
   - { at: 1500ms, partition: leader of store <-> others of store, for: 4s }
 expect:
   - { invariants: all }
-  - { invariants: all-projected }
+  - { invariants: no-lost-writes }
   - { event: projected, of: page, during: 3s..5s, at_least: 100 }

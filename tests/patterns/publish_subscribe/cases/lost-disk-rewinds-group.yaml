@@ -25,5 +25,5 @@ faults:
 expect:
   - { invariants: partition-order }
   - { invariants: partition-owner }
-  - { invariants: at-least-once-delivery, is: violated }
+  - { invariants: no-lost-writes, is: violated }
 accept: [repeated effects at reader, leader outages at news]

@@ -1,5 +1,5 @@
 orrery: 1
-title: Messages that wait at the topic after a failure do not violate all-handled
+title: Messages that wait at the topic after a failure do not violate no-lost-writes
 run_for: 20s
 system:
   shop: { kind: publisher, publishes_to: orders, arrivals: constant rate=5/s, keys: uniform items=5 }

@@ -25,5 +25,5 @@ expect:
   - { event: projected, of: page, during: 3700ms..4s, at_most: 0 }
   - { event: projected, of: page, during: 5s..7s, at_least: 100 }
   # The events of the abandoned shard are lost.
-  - { invariants: all-projected, is: violated }
+  - { invariants: no-lost-writes, is: violated }
   - { invariants: view-matches-source, is: violated }

@@ -25,5 +25,5 @@ faults:
 expect:
   - { invariants: all }
   - { invariants: entity-order }
-  - { invariants: all-projected }
+  - { invariants: no-lost-writes }
   - { event: range_handed_over, of: any shard, at_least: 1 }

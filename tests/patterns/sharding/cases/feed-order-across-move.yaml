@@ -26,6 +26,6 @@ faults:
 expect:
   - { invariants: all }
   - { invariants: entity-order }
-  - { invariants: all-projected }
+  - { invariants: no-lost-writes }
   - { event: range_handed_over, of: any shard, at_least: 2 }
   - { event: write_committed, of: shard-3, during: 1500ms..2500ms, at_least: 5 }

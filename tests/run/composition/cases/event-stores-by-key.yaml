@@ -9,4 +9,4 @@ system:
   journal-b: { kind: event-store }
 expect:
   - { invariants: all }
-  - { invariants: commands-once }
+  - { invariants: no-duplicate-writes }

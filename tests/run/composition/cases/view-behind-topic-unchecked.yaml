@@ -9,4 +9,4 @@ system:
   page: { kind: read-model, subscribes_to: news, projection: { poison: 3 } }
 expect:
   - { invariants: all }
-  - { invariants: all-projected, is: violated }
+  - { invariants: no-lost-writes, is: violated }

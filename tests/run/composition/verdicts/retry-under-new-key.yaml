@@ -9,6 +9,6 @@ faults:
   - { at: 2s, delay: bank -> user, by: 150ms, for: 1s }
 expect:
   - { invariants: all }
-  - { invariants: commands-once, is: violated }
+  - { invariants: no-duplicate-writes, is: violated }
   - { metric: double_effects, at_least: 20 }
 accept: [failed requests at user]

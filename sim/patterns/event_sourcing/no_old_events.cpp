@@ -1,4 +1,4 @@
-#include "patterns/event_sourcing/effects_once.h"
+#include "patterns/event_sourcing/no_old_events.h"
 
 #include <fmt/format.h>
 
@@ -26,7 +26,7 @@ std::optional<OperationNumber> operation_stored_by(const Record& event) {
 
 }  // namespace
 
-void EffectsOnce::on_batch(const RecordBatch& batch) {
+void NoOldEvents::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event) continue;
     if (start_ != Start::with_the_run && source_.position(record.node)) on_source(record);
@@ -34,7 +34,7 @@ void EffectsOnce::on_batch(const RecordBatch& batch) {
   }
 }
 
-void EffectsOnce::on_source(const Record& event) {
+void NoOldEvents::on_source(const Record& event) {
   if (const auto began = kSubscriptionBegan.in(event);
       began && !first_new_position_ && handlers_.position(began->handler))
     first_new_position_ = began->position + began->backlog;
@@ -46,7 +46,7 @@ void EffectsOnce::on_source(const Record& event) {
     stored_before_[*operation] = event.time;
 }
 
-void EffectsOnce::on_handler(const Record& event) {
+void NoOldEvents::on_handler(const Record& event) {
   if (!subscribed_ && event.name == consuming::kSubscribed.id()) subscribed_ = event.time;
   if (const auto begun = consuming::kMessageBegun.in(event); begun && begun->number < first_new_position_.value_or(0))
     violate(event, fmt::format("{} acts on event {}, which was stored before the handler subscribed",
@@ -54,15 +54,13 @@ void EffectsOnce::on_handler(const Record& event) {
   const auto effect = service::kEffectApplied.in(event);
   if (!effect && !kCallsBegun.is(event)) return;
   exercise();
-  if (effect && !effects_.insert(effect->idempotency_key).second)
-    violate(event, fmt::format("{} repeats the side effect of an event", handlers_.name(event.node)));
   const OperationNumber operation = effect ? effect->operation : kCallsBegun.of(event).operation;
   if (is_old(operation))
     violate(event, fmt::format("{} acts on an event of operation {}, which was stored before the handler subscribed",
                                handlers_.name(event.node), operation));
 }
 
-bool EffectsOnce::is_old(OperationNumber operation) const {
+bool NoOldEvents::is_old(OperationNumber operation) const {
   const auto stored = stored_before_.find(operation);
   return subscribed_ && stored != stored_before_.end() &&
          (start_ != Start::latest || *subscribed_ - stored->second > kVisibilityDelayMax);

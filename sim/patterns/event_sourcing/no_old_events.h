@@ -1,12 +1,10 @@
-// An event has its side effect once for each group of event handlers, and none if it is older than their subscription.
-// Calls are made at least once, so only the second half applies to them: their target has to recognise a repetition.
+// A group of event handlers acts on no event that is older than its subscription.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <unordered_map>
-#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -16,18 +14,17 @@
 
 namespace orrery {
 
-class EffectsOnce final : public Checker {
+class NoOldEvents final : public Checker {
  public:
   // No event is too old for a handler that is deployed with the run, even if a fault delays its subscription.
   enum class Start : std::uint8_t { with_the_run, deployed_later, latest };
 
-  EffectsOnce(std::vector<NodeId> source, std::vector<NodeId> handlers, Start start = Start::deployed_later)
+  NoOldEvents(std::vector<NodeId> source, std::vector<NodeId> handlers, Start start = Start::deployed_later)
       : source_(std::move(source)), handlers_(std::move(handlers)), start_(start) {}
 
-  std::string name() const override { return "effects-once"; }
+  std::string name() const override { return "no-old-events"; }
   std::string claim() const override {
-    return "A handler group performs an event's side effect at most once, and never for events older than its "
-           "subscription";
+    return "A handler group has no side effect and makes no call for an event that is older than its subscription";
   }
   std::string counts() const override { return "every side effect or call for an event"; }
   bool reads_traffic() const override { return false; }
@@ -42,7 +39,6 @@ class EffectsOnce final : public Checker {
   const CheckedNodes source_;
   CheckedNodes handlers_;
   const Start start_;
-  std::unordered_set<IdempotencyKey> effects_;
   // With an event store: the end of its log when the group subscribed.
   std::optional<std::int64_t> first_new_position_;
   // With another source: when the group subscribed, and when the source stored each earlier operation.

@@ -1,4 +1,4 @@
-// The invariant all-handled holds for each inbox and start position, and catches a consumer that stops receiving.
+// The invariant no-lost-writes holds for each inbox and start position, and catches a consumer that stops receiving.
 #include <algorithm>
 #include <string>
 
@@ -53,40 +53,34 @@ std::string system_with_reader(std::string_view source, std::string_view reader)
 }
 
 template <class Reader>
-std::string all_handled_with(const std::string& text) {
+std::string state_with(const std::string& text) {
   const RunResult result = mutant_result<Reader>("reader", text);
-  const auto finding = std::ranges::find(result.invariants, "all-handled", &InvariantFinding::name);
+  const auto finding = std::ranges::find(result.invariants, "no-lost-writes", &InvariantFinding::name);
   return std::string(finding == result.invariants.end() ? "absent" : finding->state_text());
 }
 
 template <class Correct>
-void check_all_handled(std::string_view source, const std::string& reader) {
+void check_stall(std::string_view source, const std::string& reader) {
   const std::string text = system_with_reader(source, reader);
   INFO(text);
-  CHECK(all_handled_with<Correct>(text) == "held");
-  CHECK(all_handled_with<StopsReceiving<Correct>>(text) == "violated");
+  CHECK(state_with<Correct>(text) == "held");
+  CHECK(state_with<StopsReceiving<Correct>>(text) == "violated");
 }
 
 }  // namespace
 
-TEST_CASE("all-handled catches a consumer of any source that stops receiving") {
+TEST_CASE("no-lost-writes catches a consumer of any source that stops receiving") {
   for (const std::string start : {"start_from: earliest", "start_from: latest"}) {
-    check_all_handled<OnOwnBroker<GroupInbox>>(kFromBroker, "kind: consumer, " + start);
-    check_all_handled<OnOtherSource>(kFromEventStore, "kind: consumer, " + start);
-    check_all_handled<EventHandler>(kFromEventStore, "kind: event-handler, " + start);
-    check_all_handled<EventHandler>(kFromBroker, "kind: event-handler, " + start);
+    check_stall<OnOwnBroker<GroupInbox>>(kFromBroker, "kind: consumer, " + start);
+    check_stall<OnOtherSource>(kFromEventStore, "kind: consumer, " + start);
+    check_stall<EventHandler>(kFromEventStore, "kind: event-handler, " + start);
+    check_stall<EventHandler>(kFromBroker, "kind: event-handler, " + start);
   }
-  check_all_handled<OnOwnBroker<LeaseInbox>>(kFromTopic, "kind: subscriber");
-  check_all_handled<OnOwnBroker<LeaseInbox>>(kFromTopic, "kind: subscriber, ordering: true");
+  check_stall<OnOwnBroker<LeaseInbox>>(kFromTopic, "kind: subscriber");
+  check_stall<OnOwnBroker<LeaseInbox>>(kFromTopic, "kind: subscriber, ordering: true");
+  check_stall<OnOwnBroker<GroupInbox>>(kFromBroker, "kind: consumer, commit: before");
   // A consumer that can fail is judged once it has been idle for longer than a backoff.
-  check_all_handled<OnOwnBroker<LeaseInbox>>(kFromTopic, "kind: subscriber, poison_key: 1000000");
-}
-
-TEST_CASE("a consumer that acknowledges before processing does not promise all-handled") {
-  CHECK(all_handled_with<OnOwnBroker<GroupInbox>>(system_with_reader(kFromBroker, "kind: consumer, commit: before")) ==
-        "not promised");
-  CHECK(all_handled_with<EventHandler>(system_with_reader(kFromEventStore, "kind: event-handler, commit: before")) ==
-        "not promised");
+  check_stall<OnOwnBroker<LeaseInbox>>(kFromTopic, "kind: subscriber, poison_key: 1000000");
 }
 
 }  // namespace orrery::test
