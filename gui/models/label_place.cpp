@@ -4,11 +4,6 @@
 
 namespace orrery::gui {
 
-bool isClear(const Stretch& text, const std::vector<Stretch>& taken) {
-  return std::none_of(taken.begin(), taken.end(),
-                      [&](const Stretch& one) { return one.from < text.to && text.from < one.to; });
-}
-
 double labelLeft(const Stretch& room, double width, std::vector<Stretch> taken) {
   std::sort(taken.begin(), taken.end(), [](const Stretch& a, const Stretch& b) { return a.from < b.from; });
   double left = room.from;

@@ -13,7 +13,5 @@ struct Stretch {
 // The leftmost place at which a text of this width stands within `room` and clear of all that is taken; where there is
 // none, the left end of the room.
 double labelLeft(const Stretch& room, double width, std::vector<Stretch> taken);
-// Whether it stands clear there.
-bool isClear(const Stretch& text, const std::vector<Stretch>& taken);
 
 }  // namespace orrery::gui

@@ -16,7 +16,7 @@
 #include "scenario/language/settings.h"
 #include "study/experiment/planning/measures.h"
 #include "view/actions/branch_scenario.h"
-#include "view/claim/sampler.h"
+#include "view/charts/ticks.h"
 
 namespace orrery::gui {
 
@@ -71,7 +71,7 @@ ClaimBound boundOfLine(const scene::Claim& claim, const scene::PlotScale& scale,
   if (from.since_start() <= run / 25) from = Instant::start();
   if (claim.end - to <= run / 25 || claim.metric->is_final) to = claim.end;
   if (!claim.trailing || claim.metric->is_final) from = claim.begin;
-  double grain = scene::round_up((scale.high - scale.low) / 25);
+  double grain = charts::round_step((scale.high - scale.low) / 25);
   if (claim.metric->unit == MetricUnit::count) grain = std::max(grain, 1.0);
   double value = std::round(scale.value_at(y) / grain) * grain;
   // Few would expect that no request ever fails.

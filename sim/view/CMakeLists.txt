@@ -1,5 +1,6 @@
 orrery_sources(data_patterns scene "^patterns/(cqrs|event_sourcing|publish_subscribe|sharding)/")
 orrery_sources(patterns scene ^patterns/)
+orrery_sources(charts scene ^charts/)
 orrery_sources(requests scene ^requests/)
 orrery_sources(actions scene "^(actions|comparison)/")
 orrery_sources(page scene ^page/ LINKS orrery_player)

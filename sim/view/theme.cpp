@@ -24,6 +24,19 @@ Rgb mixed(Rgb from, Rgb to, double share) {
   return mix;
 }
 
+constexpr std::size_t kRampSteps = 40;
+
+std::array<Rgb, 1 + kRampSteps> with_ramp(Rgb ground) {
+  constexpr std::array<Rgb, 4> kStops{0xF4F8DE, 0x8CCDBC, 0x2480B4, 0x122664};
+  std::array<Rgb, 1 + kRampSteps> hues{ground};
+  for (std::size_t step = 0; step < kRampSteps; ++step) {
+    const double at = static_cast<double>(step * (kStops.size() - 1)) / (kRampSteps - 1);
+    const std::size_t stop = std::min(static_cast<std::size_t>(at), kStops.size() - 2);
+    hues[1 + step] = mixed(kStops[stop], kStops[stop + 1], at - static_cast<double>(stop));
+  }
+  return hues;
+}
+
 // As WCAG 2 defines it.
 double contrast(Rgb one, Rgb other) {
   const auto luminance = [](Rgb colour) {
@@ -61,12 +74,24 @@ std::span<const Rgb> hues_of(Ink ink, bool is_dark) {
     case Ink::none:
     case Ink::ground: break;
   }
-  return is_dark ? kCycle<0x14171C> : kCycle<0xFAFAF8>;
+  static const std::array grounds{with_ramp(0xFAFAF8), with_ramp(0x14171C)};
+  return std::span(grounds[is_dark ? 1 : 0]).first(ink == Ink::ground ? 1 + kRampSteps : 1);
 }
 
 Rgb rgb_of(Colour colour, bool is_dark) {
   const std::span<const Rgb> hues = hues_of(colour.ink, is_dark);
   return hues[static_cast<std::uint64_t>(colour.index) % hues.size()];
+}
+
+Colour ramp_colour(double share) {
+  return {Ink::ground, 1 + std::lround(std::clamp(share, 0.0, 1.0) * (kRampSteps - 1))};
+}
+
+std::pair<double, double> dashes_of(const Shape& shape) {
+  if (shape.form == Form::series && shape.size > 0) return {shape.size, 3};
+  // A wide band needs short dashes to be recognised as dashed.
+  const double unit = std::min(shape.stroke_width, 2.5);
+  return {4 * unit, 3 * unit};
 }
 
 Rgb tint_of(Rgb hue, bool is_dark) { return mixed(rgb_of({Ink::surface}, is_dark), hue, 0.2); }

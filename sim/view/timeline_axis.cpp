@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "view/charts/ticks.h"
+
 namespace orrery::view {
 
 namespace {
@@ -11,13 +13,6 @@ constexpr Duration kShortest = Duration::microseconds(1);
 
 Duration scaled(Duration duration, double factor) {
   return Duration::nanoseconds(static_cast<std::int64_t>(static_cast<double>(duration.nanoseconds()) * factor));
-}
-
-// The shortest of 1, 2, 5, 10, 20 ... ns that is not below `least`.
-Duration roundStep(Duration least) {
-  for (std::int64_t power = 1;; power *= 10)
-    for (const std::int64_t digit : {1, 2, 5})
-      if (Duration::nanoseconds(digit * power) >= least) return Duration::nanoseconds(digit * power);
 }
 
 // The power of ten at or below the step, as to_text wants it.
@@ -76,7 +71,8 @@ Duration TimelineAxis::perPixel() const { return scaled(span_.length, 1 / std::m
 std::vector<TimelineAxis::Tick> TimelineAxis::ticks(double gap) const {
   std::vector<Tick> ticks;
   if (width_ < 1) return ticks;
-  const Duration major = roundStep(std::max(scaled(span_.length, gap / width_), Duration::nanoseconds(1)));
+  const auto least = static_cast<double>(scaled(span_.length, gap / width_).nanoseconds());
+  const Duration major = Duration::nanoseconds(std::llround(charts::round_step(std::max(least, 1.0))));
   const Duration minor = major >= Duration::nanoseconds(10) ? major / 5 : major;
   const Duration precision = precisionOf(major);
   const std::int64_t first = span_.from.since_start() / minor;

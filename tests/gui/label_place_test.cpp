@@ -16,10 +16,8 @@ TEST_CASE("a text moves past what is in its way, also where that is told in any 
   CHECK(labelLeft({10, 100}, 30, {{5, 55}, {20, 25}}) == 55);
 }
 
-TEST_CASE("a text for which there is no clear place stays at the left, and is known not to be clear") {
+TEST_CASE("a text for which there is no clear place stays at the left") {
   CHECK(labelLeft({10, 100}, 30, {{20, 25}, {40, 80}}) == 10);
-  CHECK_FALSE(isClear({10, 40}, {{20, 25}}));
-  CHECK(isClear({25, 55}, {{20, 25}}));
 }
 
 }  // namespace

@@ -88,9 +88,9 @@ class PlacedShape {
   QPen pen() const {
     if (shape_.stroke.ink == Ink::none || strokeWidth() <= 0) return Qt::NoPen;
     QPen made(colourOf(shape_.stroke), strokeWidth(), Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin);
-    // Qt measures dashes in stroke widths. A wide band needs short dashes to be recognised as dashed.
-    const double unit = std::min(strokeWidth(), 2.5 * mapping_.scale) / strokeWidth();
-    if (shape_.is_dashed) made.setDashPattern({4 * unit, 3 * unit});
+    // Qt measures dashes in stroke widths.
+    const auto [dash, gap] = dashes_of(shape_);
+    if (shape_.is_dashed) made.setDashPattern({dash / shape_.stroke_width, gap / shape_.stroke_width});
     return made;
   }
 

@@ -63,6 +63,12 @@ view::TimelineAxis TimeView::axis() const {
   return view::TimelineAxis(axis_.span(), std::max(1, viewport()->width() - gutterWidth() - qRound(12 * scale())));
 }
 
+picture::Viewport TimeView::sourceViewport() const {
+  const view::TimelineAxis shown = axis();
+  return {shown.span().from, shown.span().to(), shown.width() / scale(),
+          (viewport()->height() - rulerHeight() - 1) / scale(), session().seenUntil()};
+}
+
 double TimeView::besidePlayhead(const view::TimelineAxis& axis, double width) const {
   const double playhead = axis.xOf(session_.time()), air = 4 * scale();
   const bool isBefore = playhead + air + width > axis.width() && playhead - air - width >= 0;

@@ -10,6 +10,7 @@
 #include <QTimer>
 
 #include "presenters/shared_axis.h"
+#include "view/picture.h"
 #include "views/common/text_equivalent.h"
 
 namespace orrery::gui {
@@ -63,6 +64,8 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   // The same for what takes long to read: `readOn` reads at most so many events and says whether there are more. The
   // window stays awake between the pieces, and the picture grows with them.
   void readInPieces(std::function<bool(std::size_t events)> readOn);
+  // What a picture::PanelSource has to show.
+  picture::Viewport sourceViewport() const;
   // The left end of a plate of this width beside the playhead: on its right, unless the axis or what was seen ends
   // there and the left has room. It stays within the axis.
   double besidePlayhead(const view::TimelineAxis& axis, double width) const;

@@ -98,41 +98,6 @@ QString conclusionOf(experiment::Experiment experiment, const experiment::Summar
              .arg(text.mid(lead.size()));
 }
 
-QString rowText(MetricUnit unit, const experiment::LevelFigures& figures) {
-  QStringList parts;
-  if (figures.never > 0) parts << QObject::tr("%1 never").arg(figures.never);
-  if (figures.finite > 0)
-    parts << (figures.never > 0 ? QObject::tr("otherwise mean %1") : QObject::tr("mean %1"))
-                 .arg(qt(experiment::estimate_text(unit, figures.finite_mean)));
-  if (figures.missing > 0) parts << QObject::tr("%1 without a value").arg(figures.missing);
-  if (figures.aborted > 0) parts << QObject::tr("%1 aborted").arg(figures.aborted);
-  return parts.join(QStringLiteral(", "));
-}
-
-// Their long names may differ only where the chart elides them.
-void numberFinalists(std::vector<RunsChart::Level>& levels, const experiment::Summary& summary) {
-  int row = 0;
-  for (const experiment::Finalist& one : summary.tuning.finalists)
-    levels[one.level].name.prepend(QStringLiteral("%1: ").arg(++row));
-}
-
-void addPublished(std::vector<RunsChart::Level>& levels, const experiment::Experiment& experiment,
-                  const experiment::Summary& summary, std::size_t measure) {
-  for (const experiment::Compared& one : experiment::compare(experiment, summary)) {
-    const double figure = one.published->value * one.scale;
-    if (one.published->measure != measure || !std::isfinite(figure)) continue;
-    const experiment::ComparedText words = experiment::compared_text(experiment, one);
-    // A level's title would take the room of the plot.
-    const auto shortened = [](const std::string& text) {
-      return qt(text).replace(QRegularExpression(" times .*"), "×");
-    };
-    const QString text = QObject::tr("◇ published %1 %2, here %3: %4")
-                             .arg(qt(one.published->statistic), shortened(words.published), shortened(words.simulated),
-                                  qt(words.result));
-    levels[one.published->level].published.push_back({figure, text, one.holds()});
-  }
-}
-
 }  // namespace
 
 BatchRoom::BatchRoom(const QString& program, QWidget* parent)
@@ -374,19 +339,9 @@ void BatchRoom::showChart() {
   plots_->setCharts(measure() < results.charts.size() ? results.charts[measure()]
                                                       : std::vector<experiment::ReportChart>());
   showAnswer();
-  if (results.runs.empty()) return chart_->show(MetricUnit::count, {});
-  const MetricUnit unit = results.experiment.measures[measure()].unit;
-  std::vector<RunsChart::Level> levels(results.experiment.levels.size());
-  for (std::size_t i = 0; i < levels.size(); ++i) {
-    levels[i].name = qt(worded.levels[i].label());
-    levels[i].runs = results.runs[measure()][i];
-    if (!results.summary) continue;
-    levels[i].figures = results.summary->figures[measure()][i];
-    levels[i].text = rowText(unit, results.summary->figures[measure()][i]);
-  }
-  if (results.summary) numberFinalists(levels, *results.summary);
-  if (results.summary) addPublished(levels, worded, *results.summary, measure());
-  chart_->show(unit, std::move(levels));
+  if (results.runs.empty()) return chart_->show(experiment::RunsChart());
+  chart_->show(experiment::RunsChart(worded.measures[measure()].unit,
+                                     runs_rows(worded, results.summary, measure(), results.runs[measure()])));
 }
 
 void BatchRoom::choose(std::size_t level, std::uint64_t seed, bool isCompared) {

@@ -1,58 +1,53 @@
 #include "views/compare/report_plots.h"
 
-#include <QPainter>
+#include <QHelpEvent>
 #include <QRegularExpression>
 #include <QScrollArea>
-#include <QSvgRenderer>
+#include <QToolTip>
 
 #include "models/qt_text.h"
-#include "study/experiment/report/svg.h"
 #include "views/common/look.h"
+#include "views/common/shape_painter.h"
 #include "views/compare/runs_chart.h"
 
 namespace orrery::gui {
 
 namespace {
 
-// A report's plot in the window's theme, with each level in the colour of its points.
-QByteArray themedPlot(const std::string& plot) {
-  namespace svg = experiment::svg;
-  const Look& look = Look::instance();
-  QString text = qt(plot);
-  const auto recolour = [&](std::string_view from, QColor to) { text.replace(u'"' + qt(from), u'"' + to.name()); };
-  for (std::size_t i = 0; i + 1 < svg::kStrokeCount; ++i)
-    recolour(svg::stroke_of(i).color, look.ofOwner(static_cast<std::int64_t>(i)));
-  for (const auto& [from, to] : {std::pair(svg::kInk, look.ink()),
-                                 {svg::kQuiet, look.quietInk()},
-                                 {svg::kHairline, look.hairline()},
-                                 {svg::kPanel, look.panel()}})
-    recolour(from, to);
-  // A setting reads as in the form above the plot.
-  text.replace(QRegularExpression(QStringLiteral(">system[.]([^.<]+)[.]")), QStringLiteral(">\\1: "));
-  // Qt takes a list of font families for one name.
-  return text.replace("Inter, Helvetica, Arial, sans-serif", "Inter").toUtf8();
-}
-
 class Plot final : public QWidget {
  public:
-  Plot(const experiment::ReportChart& chart, QWidget* parent) : QWidget(parent), svg_(themedPlot(chart.svg)) {
+  Plot(const experiment::ReportChart& chart, QWidget* parent) : QWidget(parent), diagram_(chart.diagram) {
     setAccessibleName(qt(chart.caption));
+    // A setting reads as in the form above the plot.
+    const QRegularExpression setting(QStringLiteral("^system[.]([^.]+)[.]"));
+    for (picture::Shape& shape : diagram_.shapes)
+      shape.text = qt(shape.text).replace(setting, QStringLiteral("\\1: ")).toStdString();
     // A tall plot scrolls anyway, so it need not shrink.
     constexpr int kMaxShrunkHeight = 540;
-    setMinimumHeight(svg_.defaultSize().height() * (svg_.defaultSize().height() > kMaxShrunkHeight ? 6 : 4) / 5);
+    setMinimumHeight(qRound(diagram_.height * (diagram_.height > kMaxShrunkHeight ? 1.2 : 0.8)));
   }
 
  protected:
   void paintEvent(QPaintEvent* /*event*/) override {
     QPainter painter(this);
-    const QSize natural = svg_.defaultSize() * 1.3 * Look::instance().scale();
-    QRect area({}, natural.scaled(size().boundedTo(natural), Qt::KeepAspectRatio));
-    area.moveCenter(rect().center());
-    svg_.render(&painter, area);
+    paintShapes(painter, diagram_.shapes, mapping());
+  }
+  bool event(QEvent* event) override {
+    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+    const auto* help = static_cast<QHelpEvent*>(event);
+    const picture::Shape* shape = shapeAt(diagram_.shapes, mapping(), help->pos());
+    QToolTip::showText(help->globalPos(), shape == nullptr ? QString() : qt(shape->tip), this);
+    return true;
   }
 
  private:
-  QSvgRenderer svg_;
+  ShapeMapping mapping() const {
+    QRectF area({}, (QSizeF(diagram_.width, diagram_.height) * 1.3 * Look::instance().scale()).boundedTo(size()));
+    area.moveCenter(QRectF(rect()).center());
+    return fittedMapping(diagram_, area);
+  }
+
+  picture::Diagram diagram_;
 };
 
 QScrollArea* scrolling(QWidget* plot) {

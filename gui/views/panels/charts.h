@@ -1,11 +1,10 @@
-// The metrics of the run over time, with the scenario's expectations drawn in.
+// Paints charts::MetricCharts, which it computes on another thread.
 #pragma once
 
-#include <QPainterPath>
-
 #include "models/job.h"
-#include "view/series.h"
+#include "view/charts/metric_charts.h"
 #include "views/common/time_view.h"
+#include "views/panels/lane_painter.h"
 
 namespace orrery::gui {
 
@@ -20,40 +19,29 @@ class ChartsView final : public TimeView {
   void scrollToFirstOf(std::vector<std::string> names);
 
   QString textEquivalent() const override;
-  bool isReady() const { return table_ != nullptr && !job_.isRunning(); }
+  bool isReady() const { return charts_ != nullptr && !job_.isRunning(); }
   bool isComputing() const { return job_.isRunning(); }
 
  protected:
-  int contentHeight() const override;
+  int contentHeight() const override { return static_cast<int>(lanes_.bottom()); }
   void paintContent(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
-  void paintMoment(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
   void paintOnTop(QPainter& painter, const view::TimelineAxis& axis, const QRect& visible) override;
   void paintGutter(QPainter& painter, const QRect& visible) override;
   Hit hitAt(const QPointF& at) override;
   void showEvent(QShowEvent* event) override;
+  void resizeEvent(QResizeEvent* event) override;
 
  private:
-  struct Scale {
-    double least = 0, most = 1;
-    QRectF plot;
-    double yOf(double value) const { return plot.bottom() - (value - least) / (most - least) * plot.height(); }
-  };
-  double rowHeight() const;
-  Scale scaleOf(std::size_t series, const view::TimelineAxis& axis) const;
-  void paintBounds(QPainter& painter, const view::TimelineAxis& axis, std::size_t series, const Scale& scale) const;
-  // The figures of the expectations and of the scale, out of the playhead's way.
-  void paintFigures(QPainter& painter, const view::TimelineAxis& axis, std::size_t series, const Scale& scale) const;
-  static QList<QPolygonF> piecesOf(const view::SeriesTable& table, std::size_t series, const view::TimelineAxis& axis,
-                                   const Scale& scale);
-  void paintLine(QPainter& painter, const QList<QPolygonF>& pieces, const Scale& scale, bool isOther) const;
+  void layOut();
   void followRun();
   void compute();
   void showState(const QString& text);
 
   Job job_;
-  std::shared_ptr<const view::SeriesTable> table_;
+  std::unique_ptr<charts::MetricCharts> charts_;  // null, or read without an error
+  LanePainter lanes_;                             // of charts_
+  QTimer uncovering_;                             // limits how often the lanes follow the cover
   std::string otherPath_;
-  view::SeriesTable other_;  // empty, or with the same rows as table_
   std::vector<std::string> wanted_;
   RecordId computed_{};  // how far the run was
   QString state_;        // what is said in place of charts

@@ -5,6 +5,7 @@
 #include <QApplication>
 #include <QPalette>
 
+#include "base/text/words.h"
 #include "models/label_place.h"
 #include "models/qt_text.h"
 #include "views/common/elided_lines.h"
@@ -50,6 +51,11 @@ void LanePainter::setLanes(std::vector<picture::Lane> lanes, double top, ToPixel
       shape.text.clear();
     }
   }
+}
+
+void LanePainter::setLanes(std::vector<picture::Lane> lanes, const view::TimelineAxis& axis) {
+  const double from = axis.span().from.since_start().seconds(), length = axis.span().length.seconds();
+  setLanes(std::move(lanes), 0, [=](double x) { return (x - from) / length * axis.width(); }, axis.width());
 }
 
 ShapeMapping LanePainter::mappingOf(std::size_t lane) const {
@@ -182,12 +188,14 @@ void LanePainter::paintGutter(QPainter& painter, const QRect& visible, std::opti
     if (selected == lane.subject.node && lane.subject.type != "stream")
       painter.fillRect(area, QApplication::palette().color(QPalette::Highlight));
     drawRuleAbove(painter, lane, area.top(), area.width());
-    const double labelHeight = lane.label.empty() ? 0 : std::min(kLabelHeight, lane.height);
+    const std::vector<std::string_view> lines = parts_between(lane.label, "\n");
+    const double wanted = kLabelHeight + kEntryHeight * static_cast<double>(std::ranges::count(lane.label, '\n'));
+    const double labelHeight = lane.label.empty() ? 0 : std::min(wanted, lane.height);
     const auto entries =
         std::min(lane.legend.size(), static_cast<std::size_t>((lane.height - labelHeight) / kEntryHeight));
     const double spare = lane.height - labelHeight - kEntryHeight * static_cast<double>(entries);
     double y = area.top() + std::min(spare / 2, entries == 0 && !lane.is_heading ? spare : 5.0) * s;
-    const auto write = [&](double left, double height, const std::string& text, Qt::TextElideMode elision) {
+    const auto write = [&](double left, double height, std::string_view text, Qt::TextElideMode elision) {
       const QRectF where(left, y, area.right() - left, height * s);
       painter.drawText(where, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextDontClip,
                        QFontMetricsF(painter.font()).elidedText(typeset(qt(text)), elision, where.width()));
@@ -197,7 +205,8 @@ void LanePainter::paintGutter(QPainter& painter, const QRect& visible, std::opti
     font.setWeight(lane.is_heading ? QFont::DemiBold : QFont::Medium);
     painter.setFont(font);
     painter.setPen(look.ink());
-    write(inset, labelHeight, labelHeight < 7 ? "" : lane.label, Qt::ElideMiddle);
+    for (const std::string_view line : lines)
+      write(inset, labelHeight / static_cast<double>(lines.size()), labelHeight < 7 ? "" : line, Qt::ElideMiddle);
     painter.setFont(look.words(11));
     painter.setPen(look.quietInk());
     for (const picture::LegendEntry& entry : std::span(lane.legend).first(entries)) {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "view/timeline_axis.h"
 #include "views/common/shape_painter.h"
 
 namespace orrery::gui {
@@ -16,6 +17,8 @@ class LanePainter {
   using ToPixels = std::function<double(double x)>;
   // `top` is in pixels, like all positions here. A source's x goes through `xOf`.
   void setLanes(std::vector<picture::Lane> lanes, double top, ToPixels xOf, double width);
+  // For lanes along the time axis, from the top.
+  void setLanes(std::vector<picture::Lane> lanes, const view::TimelineAxis& axis);
 
   const std::vector<picture::Lane>& lanes() const { return lanes_; }
   double bottom() const { return tops_.back(); }

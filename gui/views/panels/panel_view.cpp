@@ -62,12 +62,6 @@ PanelView::PanelView(RunSession& session, const picture::PanelKind& kind, QWidge
   connect(&Look::instance(), &Look::changed, this, &PanelView::lanesChanged);
 }
 
-picture::Viewport PanelView::sourceViewport() const {
-  const view::TimelineAxis shown = axis();
-  return {shown.span().from, shown.span().to(), shown.width() / scale(),
-          (viewport()->height() - rulerHeight() - 1) / scale(), session().seenUntil()};
-}
-
 void PanelView::lanesChanged() {
   areLanesStale_ = true;
   momentChanged();
@@ -87,8 +81,7 @@ void PanelView::refresh() {
       const picture::Viewport room = sourceViewport();
       const double width = axis().width();
       if (std::exchange(areLanesStale_, false)) {
-        const double from = room.from.since_start().seconds(), length = (room.to - room.from).seconds();
-        lanes_.setLanes(source_->lanes(room), 0, [=](double x) { return (x - from) / length * width; }, width);
+        lanes_.setLanes(source_->lanes(room), axis());
         lanesSeen_ = room.seen;
         invalidate();
       }

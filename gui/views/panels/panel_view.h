@@ -46,7 +46,6 @@ class PanelView final : public TimeView {
   void lanesChanged();
   void momentChanged();
   void refresh();
-  picture::Viewport sourceViewport() const;
   void followSelection();
 
   // The details stand on a ground of their own, since they are not on the time axis.

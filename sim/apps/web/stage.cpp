@@ -8,6 +8,7 @@
 #include "apps/web/comparison.h"
 #include "apps/web/open_run.h"
 #include "apps/web/spots.h"
+#include "view/charts/metric_charts.h"
 #include "view/claim/framing.h"
 #include "view/claim/sampler.h"
 #include "view/opening_time.h"
@@ -32,7 +33,12 @@ namespace orrery::web {
 namespace {
 
 struct Stage {
-  explicit Stage(const std::string& path) : run(path) {}
+  explicit Stage(const std::string& path) : run(path) {
+    panels.push_back(charts::charts_panel(run.file, [](double /*share*/) {
+      report_progress(1);
+      return true;
+    }));
+  }
 
   OpenRun run;
   std::vector<picture::Offered<picture::DiagramSource>> diagrams = picture::diagrams_of(run.file);

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "bridges/export/svg.h"
+#include "view/charts/svg.h"
 #include "view/claim/framing.h"
 #include "view/scene/scene.h"
 

@@ -8,12 +8,12 @@
 #include "base/core/value_text.h"
 #include "scenario/language/settings.h"
 #include "view/actions/branch_scenario.h"
-#include "view/claim/sampler.h"
+#include "view/charts/ticks.h"
 
 namespace orrery::builder {
 
 Instant roundedTime(Instant time, Duration span) {
-  const auto step = std::max(1LL, std::llround(scene::round_up(static_cast<double>(span.nanoseconds()) / 100)));
+  const auto step = std::max(1LL, std::llround(charts::round_step(static_cast<double>(span.nanoseconds()) / 100)));
   return Instant::nanoseconds((time.nanoseconds() + step / 2) / step * step);
 }
 

@@ -6,45 +6,43 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "base/text/words.h"
-#include "base/text/wrapped_text.h"
-#include "study/experiment/report/svg.h"
+#include "view/charts/marks.h"
+#include "view/charts/svg.h"
+#include "view/charts/ticks.h"
+#include "view/text_metrics.h"
 
 namespace orrery::class_report {
-
-namespace svg = experiment::svg;
 
 namespace {
 
 constexpr double kBarHeight = 18, kBarGap = 7, kLineHeight = 16, kLabelWidthMax = 300, kTextGap = 8;
-constexpr double kBaseline = 4;  // from the middle of a line of text
-constexpr std::size_t kLabelColumns = 108;
 
 std::size_t total_of(const Bar& bar) { return std::accumulate(bar.counts.begin(), bar.counts.end(), std::size_t{0}); }
 
-std::string legend_of(const BarChart& chart, double x, double y) {
-  std::string marks;
+charts::Shapes legend_of(const BarChart& chart, double x, double y) {
+  charts::Shapes marks;
   for (std::size_t i = 0; i < chart.series.size(); ++i) {
     const auto& [name, color] = chart.series[i];
     if (name.empty() || std::ranges::none_of(chart.bars, [&](const Bar& bar) { return bar.counts[i] > 0; })) continue;
-    marks += svg::line(x, y, x + 10, y, color, 10) + svg::text_at(x + 15, y + kBaseline, name, "start", svg::kQuiet);
-    x += svg::text_width(name) + 30;
+    marks.push_back(charts::box({x, y - 5}, {x + 10, y + 5}, color));
+    marks.push_back(charts::label({x + 15, y}, name, charts::Align::left, charts::Ink::quiet));
+    x += picture::text_width(name) + 30;
   }
   return marks;
 }
 
-std::string bar_marks(const BarChart& chart, const Bar& bar, const svg::Axis& axis, double y) {
-  std::string marks = svg::line(axis.at(0), y, axis.at(axis.high()), y, svg::kHairline, 1);
+void add_bar(charts::Shapes& marks, const BarChart& chart, const Bar& bar, const charts::Axis& axis, double top) {
+  const double y = top + kBarHeight / 2;
+  marks.push_back(charts::rule({axis.from, y}, {axis.to, y}));
   double sum = 0;
   for (std::size_t i = 0; i < bar.counts.size(); ++i) {
     if (bar.counts[i] == 0) continue;
     const double from = axis.at(sum), to = axis.at(sum += static_cast<double>(bar.counts[i]));
     const std::string count = std::to_string(bar.counts[i]);
-    marks += svg::line(from, y, to, y, chart.series[i].color, kBarHeight);
-    if (svg::text_width(count) + 2 < to - from)
-      marks += svg::text_at((from + to) / 2, y + kBaseline, count, "middle", svg::kPanel);
+    marks.push_back(charts::box({from, top}, {to, top + kBarHeight}, chart.series[i].color));
+    if (picture::text_width(count) + 2 < to - from) marks.back().text = count;
   }
-  return marks + svg::text_at(svg::kWidth, y + kBaseline, bar.note, "end");
+  marks.push_back(charts::label({charts::kChartWidth, y}, bar.note, charts::Align::right));
 }
 
 // It has the counts that a short segment has no room for.
@@ -63,32 +61,31 @@ std::string svg_of(const BarChart& chart) {
   double label_width = 0, note_width = 0;
   std::size_t count_max = std::max<std::size_t>(chart.count_max, 1);
   for (const Bar& bar : chart.bars) {
-    label_width = std::max(label_width, svg::text_width(bar.label));
-    note_width = std::max(note_width, svg::text_width(bar.note));
+    label_width = std::max(label_width, picture::text_width(bar.label));
+    note_width = std::max(note_width, picture::text_width(bar.note));
     count_max = std::max(count_max, total_of(bar));
   }
   const bool has_labels_above = label_width > kLabelWidthMax;
   const double left = has_labels_above ? 0 : label_width + kTextGap;
-  const svg::Axis axis(0, static_cast<double>(count_max), left, svg::kWidth - note_width - kTextGap);
-  std::string body = legend_of(chart, left, kLineHeight / 2);
-  double top = body.empty() ? 0 : kLineHeight + kBarGap;
+  const charts::Axis axis{0, static_cast<double>(count_max), left, charts::kChartWidth - note_width - kTextGap};
+  charts::Shapes shapes = legend_of(chart, left, kLineHeight / 2);
+  double top = shapes.empty() ? 0 : kLineHeight + kBarGap;
   for (const Bar& bar : chart.bars) {
-    std::string marks;
+    charts::Shapes marks;
     if (has_labels_above) {
-      const std::string lines = wrapped(bar.label, kLabelColumns, "");
-      for (const std::string_view line : parts_between(lines, "\n")) {
-        if (line.empty()) continue;
-        marks += svg::text_at(0, top + kLineHeight / 2 + kBaseline, line);
+      for (const std::string& line : picture::wrapped_lines(bar.label, charts::kChartWidth)) {
+        marks.push_back(charts::label({0, top + kLineHeight / 2}, line));
         top += kLineHeight;
       }
       top += 2;
     } else {
-      marks = svg::text_at(label_width, top + kBarHeight / 2 + kBaseline, bar.label, "end");
+      marks.push_back(charts::label({label_width, top + kBarHeight / 2}, bar.label, charts::Align::right));
     }
-    body += svg::group("bar", marks + bar_marks(chart, bar, axis, top + kBarHeight / 2), tooltip_of(chart, bar));
+    add_bar(marks, chart, bar, axis, top);
+    charts::add_part(shapes, "bar", std::move(marks), tooltip_of(chart, bar));
     top += kBarHeight + kBarGap;
   }
-  return svg::document(top, chart.title, body);
+  return chart_svg({charts::kChartWidth, top, std::move(shapes), chart.title});
 }
 
 }  // namespace orrery::class_report

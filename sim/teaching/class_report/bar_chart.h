@@ -3,18 +3,19 @@
 
 #include <cstddef>
 #include <string>
-#include <string_view>
 #include <vector>
+
+#include "view/picture.h"
 
 namespace orrery::class_report {
 
-// White text is readable on each of these, and colour-blind readers can tell them apart.
-inline constexpr std::string_view kGoodColor = "#0072B2", kBadColor = "#C2490A", kRefusedColor = "#5B3A6E",
-                                  kNeutralColor = "#6B7280";
+// Colour-blind readers can tell these apart.
+inline constexpr picture::Colour kGoodColor{picture::Ink::term, 5}, kBadColor{picture::Ink::refusing},
+    kRefusedColor{picture::Ink::slow}, kNeutralColor{picture::Ink::quiet};
 
 struct BarSeries {
   std::string name;
-  std::string_view color;
+  picture::Colour color;
 };
 
 struct Bar {

@@ -38,7 +38,7 @@ article h3 { margin: .8rem 0 .2rem; }
 article h3:first-child { margin-top: 0; }
 article, .question, svg { break-inside: avoid; }
 .count { text-align: center; font-size: .85rem; color: #555C68; }
-.count b { display: block; font-size: 2rem; line-height: 1.1; color: #C2490A; }
+.count b { display: block; font-size: 2rem; line-height: 1.1; color: #E32D14; }
 .wide { overflow-x: auto; }
 table { border-collapse: collapse; width: 100%; margin: .5rem 0; font-size: .9rem; overflow-wrap: normal; }
 th { font-size: .8rem; font-weight: 400; color: #555C68; vertical-align: bottom; }

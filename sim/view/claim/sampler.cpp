@@ -11,13 +11,14 @@
 #include "parts/metrics/operation_metrics.h"
 #include "patterns/registry.h"
 #include "view/cards/activity.h"
+#include "view/charts/ticks.h"
 
 namespace orrery::scene {
 
 namespace {
 
 Duration round_share(Instant end, double share) {
-  return Duration::from_seconds(round_up(std::max(end.seconds() * share, 1e-9)));
+  return Duration::from_seconds(charts::round_step(std::max(end.seconds() * share, 1e-9)));
 }
 
 void divide_run(Claim& claim, Duration step) {
@@ -276,13 +277,6 @@ std::unique_ptr<Sink> make_sampler(Claim& claim, const MetricQuery& query, std::
   MetricQuery running = query;
   if (claim.begin == Instant::start()) running.window.begin = claim.begin = Instant::at(claim.figure.warm_up);
   return std::make_unique<RunningSampler>(claim, running, node_count);
-}
-
-double round_up(double value) {
-  const double power = std::pow(10, std::floor(std::log10(value)));
-  for (const double digit : {1, 2, 5})
-    if (digit * power >= value * (1 - 1e-9)) return digit * power;
-  return 10 * power;
 }
 
 }  // namespace orrery::scene

@@ -14,9 +14,6 @@ namespace orrery::scene {
 std::unique_ptr<Sink> make_sampler(Claim& claim, const MetricQuery& query, std::size_t node_count, const Claim* like,
                                    const std::function<bool()>& goes_on);
 
-// The smallest of 1, 2 and 5 times a power of ten that is at least the positive value.
-double round_up(double value);
-
 // Like read_claim(), for a file that this thread has open, and whose events may be cached.
 tl::expected<Claim, std::string> measure_claim(const run_file::RunFile& file, const Claim* like,
                                                const std::function<bool()>& goes_on, const Precedent& precedent = {});

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "parts/kit/captions.h"
+#include "view/charts/ticks.h"
 #include "view/claim/chapters.h"
 #include "view/claim/framing.h"
 #include "view/claim/sampler.h"
@@ -330,7 +331,7 @@ class TimelineDrawing {
     if (const double limit = own.bound ? own.bound->bound.value_or(0) : 0; limit <= 3 * most || most == 0)
       most = std::max(most, limit);
     if (most == 0) most = own.metric->unit == MetricUnit::duration ? 1e9 : 1;
-    const double grain = std::max(round_up(most / 8), own.metric->unit == MetricUnit::count ? 1 : 1e-3);
+    const double grain = std::max(charts::round_step(most / 8), own.metric->unit == MetricUnit::count ? 1 : 1e-3);
     high_ = std::ceil(most / grain - 1e-9) * grain;
     if (own.metric->unit == MetricUnit::percent && least >= 0.6 && least < 1) low_ = least > 0.9 ? 0.8 : 0.5;
   }

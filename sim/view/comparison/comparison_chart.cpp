@@ -9,6 +9,7 @@
 #include "patterns/registry.h"
 #include "run/run_file/closing.h"
 #include "run/run_file/replay.h"
+#include "view/charts/ticks.h"
 #include "view/claim/framing.h"
 #include "view/claim/sampler.h"
 #include "view/text_metrics.h"
@@ -34,7 +35,7 @@ std::optional<std::pair<double, double>> chartRange(const ComparisonChart& chart
   const MetricUnit unit = chart.after.metric->unit;
   const auto [least, most] = std::ranges::minmax(values);
   if (most <= 0) return std::pair(0.0, unit == MetricUnit::duration ? 1e9 : 1.0);
-  const double grain = std::max(scene::round_up(most / 8), unit == MetricUnit::count ? 1 : 1e-3);
+  const double grain = std::max(charts::round_step(most / 8), unit == MetricUnit::count ? 1 : 1e-3);
   return std::pair(unit == MetricUnit::percent && least > 0.8 ? 0.8 : 0.0, std::ceil(most / grain - 1e-9) * grain);
 }
 

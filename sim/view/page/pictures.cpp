@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "view/charts/metric_charts.h"
+#include "view/charts/ticks.h"
 #include "view/page/sampling.h"
 
 namespace orrery::page {
@@ -68,6 +70,15 @@ std::vector<Instant> panel_changes(const Source& source) {
   return changes;
 }
 
+// The page zooms by itself, so it gets the distances between ticks for all its zooms, in nanoseconds.
+std::vector<double> tick_steps(const picture::Viewport& viewport) {
+  constexpr double kTicksMax = 2500;
+  const double length = std::max(1e6, static_cast<double>((viewport.to - viewport.from).nanoseconds()));
+  std::vector<double> steps{charts::round_step(length / kTicksMax)};
+  while (steps.back() < length) steps.push_back(charts::round_step(1.5 * steps.back()));
+  return steps;
+}
+
 }  // namespace
 
 Json panel_json(picture::PanelSource& panel, const PanelLayout& layout, const Sampling& sampling,
@@ -111,6 +122,7 @@ Json panel_json(picture::PanelSource& panel, const PanelLayout& layout, const Sa
   Json json{{"widths", std::move(widths)},
             {"captions", Json::array()},
             {"detailsWidth", layout.viewport.pixels},
+            {"tickSteps", tick_steps(layout.viewport)},
             {"moments", moments.json()}};
   for (const Track& track : captions) json["captions"].push_back(track.json());
   return json;
@@ -151,7 +163,11 @@ Json panels_json(const Source& source, ShapeTable& shapes) {
   const FrameAt frame_at = std::bind_front(&run_file::FrameReader::at, &frames);
   const Sampling sampling = sampling_of(source, panel_changes(source), kMostSamples);
   const Instant end = std::max(source.end, source.begin + Duration::microseconds(1));
-  for (const auto& offered : picture::panels_of(source.file)) {
+  auto panels = picture::panels_of(source.file);
+  // The charts measure all events again, which is slow for a long run, and would reveal the rest of a partial one.
+  if (!source.is_long() && source.run.last == source.file.last())
+    panels.push_back(charts::charts_panel(source.file, [](double /*share*/) { return true; }));
+  for (const auto& offered : panels) {
     while (offered.source->read(kEventsPerRead)) continue;
     PanelLayout layout{{source.begin, end, kDetailsWidth, kLanesHeight}};
     layout.widths.reserve(std::size(kLaneWidths));

@@ -23,7 +23,9 @@ std::string ink_variables(bool is_dark) {
       texts_on += fmt::format(" #{:06x}", picture::text_on(hue));
       ++colour.index;
     }
-    css += fmt::format("--{0}:{1}; --{0}-text:{2}; --on-{0}:{3};\n", kInkNames[i], hues, texts, texts_on);
+    // Style sheets use the first hue, and scripts the whole cycle.
+    css += fmt::format("--{0}: #{1:06x}; --{0}-hues:{2}; --{0}-text:{3}; --on-{0}:{4};\n", kInkNames[i],
+                       picture::rgb_of({colour.ink}, is_dark), hues, texts, texts_on);
   }
   return css;
 }

@@ -6,8 +6,8 @@
 
 namespace orrery::page {
 
-// `--INK` has an ink's hues, `--INK-text` their readable forms, and `--on-INK` the colours of text on them. `--inks`
-// lists the inks in order. They replace the placeholder in player/shared.css.
+// `--INK` is an ink's first hue. `--INK-hues` has all its hues, `--INK-text` their readable forms, and `--on-INK` the
+// colours of text on them. `--inks` lists the inks in order. They replace the placeholder in player/shared.css.
 std::string themed(std::string_view html);
 
 }  // namespace orrery::page

@@ -19,7 +19,7 @@ const INKS = paletteOf("inks");
 export const colour = (ink, opacity = 1) => [INKS.indexOf(ink), 0, opacity];
 
 /** @param {Colour} role @returns {string} as #rrggbbaa */
-export function cssColour([ink, index, opacity], variable = INKS[ink]) {
+export function cssColour([ink, index, opacity], variable = INKS[ink] + "-hues") {
   const hues = paletteOf(variable);
   return hues[Math.abs(index) % hues.length] + Math.round(255 * opacity).toString(16).padStart(2, "0");
 }

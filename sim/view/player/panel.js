@@ -55,12 +55,11 @@ function panelAxis(shown, { begin, end, now }, width) {
   return { from, length, x: (/** @type {number} */ time) => width * (time - from) / length };
 }
 
-/** @param {ShownPanel} shown @param {PanelTimes} times */
-function drawPanelAxis(shown, times) {
+/** @param {ShownPanel} shown @param {PanelTimes} times @param {number[]} steps */
+function drawPanelAxis(shown, times, steps) {
   const [g, width, height] = surface(/** @type {HTMLCanvasElement} */ (shown.part("axis")));
   const { from, length, x } = panelAxis(shown, times, width);
-  const least = length * 70 / Math.max(1, width), power = 10 ** Math.floor(Math.log10(least));
-  const step = power * ([1, 2, 5].find(factor => factor * power >= least) ?? 10);
+  const step = steps.find(one => one * width >= 70 * length) ?? length;
   for (let time = Math.ceil(from / step) * step; time <= from + length; time += step) {
     const align = x(time) < 20 ? "left" : x(time) > width - 20 ? "right" : "center";
     paintShapes(g, [lineShape([[x(time), height - 4], [x(time), height]], colour("quiet")),
@@ -115,7 +114,7 @@ export function paintPanel(shown, panel, times) {
     shown.part("lanes").replaceChildren(...shown.rows.map(({ row }) => row));
   }
   drawMoment(shown, panel, times.now);
-  drawPanelAxis(shown, times);
+  drawPanelAxis(shown, times, panel.tickSteps);
   shown.rows.forEach(({ canvas, caption }, k) => {
     drawLane(shown, times, shapesOf(lanes[k].shapes), canvas);
     setText(caption, panel.captions[k] ? page.strings[valueAt(panel.captions[k], times.now)] : "");

@@ -149,8 +149,9 @@ function paintOutline(g, shape, points, mapping) {
     g.fill(path);
   }
   if (!stroke || width <= 0) return;
-  const dash = Math.min(width, 2.5 * scale);
-  g.setLineDash(style.dashed ? [4 * dash, 3 * dash] : []);
+  // As in picture::dashes_of.
+  const unit = Math.min(width, 2.5 * scale), dash = style.form === "series" && style.size;
+  g.setLineDash(!style.dashed ? [] : dash ? [dash * scale, 3 * scale] : [4 * unit, 3 * unit]);
   g.lineWidth = width;
   g.strokeStyle = g.fillStyle = cssColour(stroke);
   g.stroke(path);

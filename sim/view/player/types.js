@@ -93,6 +93,7 @@
  * @property {Track<number>[]} captions for each lane, by time
  * @property {Track<Moment>} moments by time
  * @property {number} detailsWidth in pixels
+ * @property {number[]} tickSteps the times between two ticks for each zoom, ascending
  */
 
 /**

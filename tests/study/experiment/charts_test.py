@@ -68,31 +68,44 @@ class Curve:
         return min(max(self.y.at(value), self.frame[1]), self.frame[3])
 
 
+def points_of(line: Element) -> list[tuple[float, float]]:
+    return [(float(x), float(y)) for x, y in (pair.split(",") for pair in line.attrib["points"].split())]
+
+
 def legend_values(chart: Element, path: Element) -> Iterator[str]:
     """The first row of the legend explains the colour, and the second the dashes."""
     for row, cue in zip(groups(chart, "legend"), ("stroke", "stroke-dasharray")):
         factor, *values = texts(row)
-        [value] = [value for value, line in zip(values, row.iter("line")) if line.get(cue) == path.get(cue)]
+        [value] = [value for value, line in zip(values, row.iter("polyline")) if line.get(cue) == path.get(cue)]
         yield f"{factor} {value}"
 
 
-def curves(chart: Element) -> Iterator[Curve]:
-    panels = groups(chart, "panel")
-    y_label, x_label = (texts(node)[0] for node in chart if "class" not in node.attrib and texts(node))
+def panels_of(chart: Element) -> list[Element]:
+    """The parts of a panel follow each other, and the first is its x axis."""
+    panels = [Element("legends")]
+    for part in chart:
+        if part.get("class") == "x-axis":
+            panels.append(Element("panel"))
+        panels[-1].append(part)
+    return panels[1:]
+
+
+def curves(chart: Element, is_staircase: bool) -> Iterator[Curve]:
+    panels = panels_of(chart)
+    [x_label], [y_label] = (texts(groups(chart, name)[0]) for name in ("x-title", "y-title"))
     for panel in panels:
-        [x_axis], [y_axis] = groups(panel, "x-axis"), groups(panel, "y-axis")
-        x = Axis(x_label, texts(x_axis), [float(line.attrib["x1"]) for line in x_axis.iter("line")])
+        [x_axis], [y_axis], [[edge]] = (groups(panel, name) for name in ("x-axis", "y-axis", "frame"))
+        x = Axis(x_label, texts(x_axis), [points_of(line)[0][0] for line in x_axis.iter("polyline")])
         y = Axis(y_label, texts(groups(panels[0], "y-axis")[0]),
-                 [float(line.attrib["y1"]) for line in y_axis.iter("line")])
-        side, floor = (line.attrib for line in panel.findall("line"))
-        frame = float(side["x1"]), float(side["y1"]), float(floor["x2"]), float(floor["y2"])
+                 [points_of(line)[0][1] for line in y_axis.iter("polyline")])
+        frame = *points_of(edge)[0], *points_of(edge)[-1]
         heading = [text for group in groups(panel, "heading") for text in texts(group)]
         for series in groups(panel, "series"):
-            [path] = series.findall("path[@fill='none']")
-            points = [(float(a), float(b)) for a, b in re.findall(r"([\d.]+)[ V]([\d.]+)", path.attrib["d"])]
-            bars = [(float(line.attrib["y1"]), float(line.attrib["y2"])) for line in series.iter("line")
-                    if line.get("x1") == line.get("x2")]
-            yield Curve(frozenset([*heading, *legend_values(chart, path)]), points, bars, x, y, frame)
+            pieces = series.findall("polyline[@stroke-width='1.8']")
+            points = [point for piece in pieces for point in points_of(piece)[::2 if is_staircase else 1]]
+            bars = [(one[1], other[1]) for one, other in map(points_of, series.findall("polyline[@stroke-width='1']"))
+                    if one[0] == other[0]]
+            yield Curve(frozenset([*heading, *legend_values(chart, pieces[0])]), points, bars, x, y, frame)
 
 
 class Charts(BatchTest):
@@ -103,7 +116,8 @@ class Charts(BatchTest):
 
     def chart(self, caption: str) -> list[Curve]:
         [number] = re.findall(rf"Figure (\d+)\. {re.escape(caption)}", self.read("r/report.html").decode())
-        return list(curves(fromstring(re.sub(rb' xmlns=".*?"', b"", self.read(f"r/figure-{number}.svg")))))
+        svg = fromstring(re.sub(rb' xmlns=".*?"', b"", self.read(f"r/figure-{number}.svg")))
+        return list(curves(svg, is_staircase=not caption.startswith("Mean")))
 
     def with_rows(self, caption: str, file: str) -> Iterator[tuple[Curve, list[dict[str, str]]]]:
         """Each level belongs to exactly one curve."""

@@ -51,7 +51,8 @@ class Histograms(BatchTest):
         # The first curve of the tail crosses 1% at the formula's p99.
         chart = self.read("r/figure-6.svg").decode()
         ticks = {text: (float(x), float(y)) for x, y, text in re.findall(r'<text x="(.*?)" y="(.*?)".*>(.*)<', chart)}
-        crossing = next(float(x) for x, y in re.findall(r"H([\d.]+)V([\d.]+)", chart) if float(y) >= ticks["1%"][1] - 4)
+        curve = re.findall(r"([\d.]+),([\d.]+)", chart[chart.index('class="series"'):])
+        crossing = next(float(x) for x, y in curve if float(y) >= ticks["1%"][1] - 4)
         seconds = 10 ** ((crossing - ticks["1"][0]) / (ticks["10"][0] - ticks["1"][0]))
         self.assertAlmostEqual(seconds, math.log(100) / 0.8, delta=0.3)
 

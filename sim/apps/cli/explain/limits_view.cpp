@@ -8,27 +8,24 @@
 
 #include "base/core/check.h"
 #include "base/core/value_text.h"
-#include "base/text/words.h"
 #include "run/text_table.h"
-#include "study/experiment/report/svg.h"
 #include "study/explain/limits.h"
+#include "view/charts/marks.h"
+#include "view/charts/svg.h"
+#include "view/text_metrics.h"
 
 namespace orrery::cli {
 
 namespace {
 
-namespace svg = experiment::svg;
+using charts::Align;
+using charts::Ink;
 using explain::LimitMap;
 using explain::Limits;
 
-struct CellLook {
-  std::string_view fill, ink;
-};
 // By CellState.
-constexpr std::array<CellLook, 4> kCellLooks{
-    {{"#CDEBE1", "#00543F"}, {"#F5DEEA", svg::kInk}, {"#B84A00", svg::kPanel}, {svg::kHairline, svg::kInk}}};
-
-const CellLook& look_of(const LimitMap::Cell& cell) { return kCellLooks.at(static_cast<std::size_t>(cell.state)); }
+constexpr std::array<charts::Colour, 4> kCellFills{
+    {{Ink::good, 0, 0.2}, {Ink::slow, 0, 0.25}, {Ink::refusing}, {Ink::hairline}}};
 
 // The mark, and then a line for each cost.
 std::vector<std::string> cell_lines(const LimitMap::Cell& cell) {
@@ -98,24 +95,24 @@ class MapPicture {
  public:
   MapPicture(const Limits& limits, const std::string& command) : limits_(limits), command_(command) {}
 
-  void add_paragraph(const std::string& text, std::string_view style, std::string_view ink = svg::kInk) {
-    const std::string lines = hanging(text, 0, {kLineLetters, true});
-    for (const std::string_view line : parts_between(lines, "\n")) {
+  void add_paragraph(const std::string& text, bool is_bold, Ink ink = Ink::text) {
+    const picture::Font font{.is_bold = is_bold};
+    for (const std::string& line : picture::wrapped_lines(text, charts::kChartWidth - 2 * kMargin, font)) {
       top_ += kLineHeight;
-      body_ += fmt::format("<g {}>{}</g>", style, svg::text_at(kMargin, top_, line, "start", ink));
+      shapes_.emplace_back(charts::label({kMargin, top_ - kGap}, line, Align::left, ink)).is_bold = is_bold;
     }
   }
 
   void add_map(const LimitMap& map) {
     top_ += kLineHeight + kGap;
     for (std::size_t length = 0; length < limits_.lengths.size(); ++length)
-      body_ +=
-          svg::text_at(left_of(length) + cell_width() / 2, top_, limits_.lengths[length].label, "middle", svg::kQuiet);
+      shapes_.push_back(charts::label({left_of(length) + cell_width() / 2, top_ - kGap}, limits_.lengths[length].label,
+                                      Align::centre, Ink::quiet));
     top_ += 2 * kGap;
     for (std::size_t load = 0; load < map.cells.size(); ++load) {
       const double height = static_cast<double>(lines_in(map.cells[load])) * kLineHeight + 3 * kGap;
-      body_ +=
-          svg::text_at(kLabelWidth - 2 * kGap, top_ + height / 2 + kGap, limits_.loads[load].label, "end", svg::kQuiet);
+      shapes_.push_back(charts::label({kLabelWidth - 2 * kGap, top_ + height / 2}, limits_.loads[load].label,
+                                      Align::right, Ink::quiet));
       for (std::size_t length = 0; length < limits_.lengths.size(); ++length)
         add_cell(map.cells[load][length], left_of(length), height,
                  limits_.loads[load].factor == 1 && limits_.lengths[length].factor == 1);
@@ -124,35 +121,32 @@ class MapPicture {
   }
 
   void add_space() { top_ += kLineHeight / 2; }
-  std::string document() const { return svg::document(top_ + kMargin, limits_.headline, body_); }
+  charts::Diagram diagram() const { return {charts::kChartWidth, top_ + kMargin, shapes_, limits_.headline}; }
 
  private:
   static constexpr double kMargin = 12, kGap = 4, kLineHeight = 16, kLabelWidth = 84, kCellWidthMax = 160;
-  static constexpr std::size_t kLineLetters = 100;
 
   double cell_width() const {
-    const double all = (svg::kWidth - kLabelWidth - kMargin) / static_cast<double>(limits_.lengths.size());
+    const double all = (charts::kChartWidth - kLabelWidth - kMargin) / static_cast<double>(limits_.lengths.size());
     return std::min(all, kCellWidthMax) - kGap;
   }
   double left_of(std::size_t length) const { return kLabelWidth + static_cast<double>(length) * (cell_width() + kGap); }
 
   void add_cell(const LimitMap::Cell& cell, double left, double height, bool is_scripted) {
-    const CellLook& look = look_of(cell);
-    std::string marks = fmt::format(
-        R"(<rect x="{:.1f}" y="{:.1f}" width="{:.1f}" height="{:.1f}" rx="4" fill="{}"{}/>)", left, top_, cell_width(),
-        height, look.fill, is_scripted ? fmt::format(R"( stroke="{}" stroke-width="2")", svg::kInk) : "");
+    charts::Shape box = charts::box({left, top_}, {left + cell_width(), top_ + height},
+                                    kCellFills.at(static_cast<std::size_t>(cell.state)));
     const std::vector<std::string> lines = cell_lines(cell);
-    double baseline = top_ + (height - static_cast<double>(lines.size()) * kLineHeight) / 2 - kGap;
-    for (const std::string& line : lines)
-      marks += svg::text_at(left + cell_width() / 2, baseline += kLineHeight, svg::fitted(line, cell_width()), "middle",
-                            look.ink);
-    body_ += svg::group("cell", marks,
-                        fmt::format("{}\n{} {}", fmt::join(lines, ", "), command_, trials::option_of(cell.overrides)));
+    box.size = kGap;
+    box.text = fmt::to_string(fmt::join(lines, "\n"));
+    box.stroke = {is_scripted ? Ink::text : Ink::none};
+    box.stroke_width = 2;
+    charts::add_part(shapes_, "cell", {box},
+                     fmt::format("{}\n{} {}", fmt::join(lines, ", "), command_, trials::option_of(cell.overrides)));
   }
 
   const Limits& limits_;
   const std::string& command_;
-  std::string body_;
+  charts::Shapes shapes_;
   double top_ = kGap;
 };
 
@@ -178,20 +172,20 @@ std::string limits_text(const explain::Report& report, const std::string& comman
 std::string limits_svg(const explain::Report& report, const std::string& command) {
   ORRERY_CHECK(report.limits, "the report has limits");
   const Limits& limits = *report.limits;
-  constexpr std::string_view kBold = R"(font-weight="600")";
+  constexpr bool kBold = true, kPlain = false;
   MapPicture picture(limits, command);
   picture.add_paragraph(limits.headline, kBold);
   picture.add_paragraph(
-      explain::axes_text(limits.fault) + (limits.fault.empty() ? "" : " The scenario's own run has a frame."), "",
-      svg::kQuiet);
-  picture.add_paragraph(legend_text(limits), "", svg::kQuiet);
+      explain::axes_text(limits.fault) + (limits.fault.empty() ? "" : " The scenario's own run has a frame."), kPlain,
+      Ink::quiet);
+  picture.add_paragraph(legend_text(limits), kPlain, Ink::quiet);
   for (std::size_t i = 0; i < limits.maps.size(); ++i) {
     picture.add_space();
     picture.add_paragraph(map_title(limits, i), kBold);
-    if (i > 0) picture.add_paragraph(report.remedies[i - 1].holds, "");
+    if (i > 0) picture.add_paragraph(report.remedies[i - 1].holds, kPlain);
     picture.add_map(limits.maps[i]);
   }
-  return picture.document();
+  return chart_svg(picture.diagram());
 }
 
 }  // namespace orrery::cli

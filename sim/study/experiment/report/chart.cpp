@@ -7,17 +7,19 @@
 
 #include "base/text/words.h"
 #include "study/experiment/report/figure.h"
+#include "view/text_metrics.h"
 
 namespace orrery::experiment {
 
 namespace {
 
-std::string spread_marks(const SpreadCurve& one, const svg::Stroke& stroke, const svg::PanelAxes& axes) {
-  std::vector<svg::PlotPoint> steps;
+charts::Shapes spread_marks(const SpreadCurve& one, const charts::Stroke& stroke, const PanelAxes& axes) {
+  std::vector<charts::Point> steps;
   for (std::size_t k = 0; k < one.sorted.size() && std::isfinite(one.sorted[k]); ++k)
     steps.push_back({one.sorted[k], static_cast<double>(k + 1) / static_cast<double>(one.sorted.size())});
-  std::string marks = svg::curve(svg::step_path(0, steps, axes), stroke);
-  for (const PublishedMark& mark : one.marks) marks += svg::diamond(axes.x.at(mark.x), axes.y.at(mark.y), stroke.color);
+  charts::Shapes marks{charts::line(step_path(0, steps, axes), stroke, kCurveWidth)};
+  for (const PublishedMark& mark : one.marks)
+    marks.push_back(charts::diamond({axes.x.at(mark.x), axes.y.at(mark.y)}, stroke.colour));
   return marks;
 }
 
@@ -26,7 +28,7 @@ std::vector<std::string> name_lines(std::string_view name, double width) {
   std::vector<std::string> lines;
   for (const std::string_view part : parts_between(name, ", ")) {
     if (!lines.empty()) lines.back() += ", ";
-    if (lines.empty() || svg::text_width(lines.back()) + svg::text_width(part) + svg::text_width(", ") > width)
+    if (lines.empty() || picture::text_width(fmt::format("{}{}, ", lines.back(), part)) > width)
       lines.emplace_back();
     lines.back() += part;
   }
@@ -43,8 +45,7 @@ std::string mean_label(MetricUnit unit, const ChartMean& one) {
 
 }  // namespace
 
-std::string svg_of(const SpreadChart& chart) {
-  using namespace svg;
+charts::Diagram draw_chart(const SpreadChart& chart) {
   Extent extent;
   bool has_marks = false;
   for (const SpreadCurve& one : chart.curves) {
@@ -53,18 +54,19 @@ std::string svg_of(const SpreadChart& chart) {
     has_marks = has_marks || !one.marks.empty();
   }
   if (!extent.has_width()) return {};
-  svg::Figure figure{chart.title, value_scale(chart.title, chart.unit, extent), share_scale("fraction of runs"),
+  Figure figure{chart.title, value_scale(chart.title, chart.unit, extent), share_scale("fraction of runs"),
                      chart.encoding};
   if (has_marks)
-    figure.encoding.legend.push_back({"", {{"published", {std::string(kQuiet)}, LegendEntry::Symbol::diamond}}});
+    figure.encoding.legend.push_back({"", {{"published", {{charts::Ink::quiet}}, LegendEntry::Symbol::diamond}}});
   return draw_figure(figure, [&](const EncodedSeries& series, const PanelAxes& axes) {
     return spread_marks(chart.curves[series.index], series.stroke, axes);
   });
 }
 
-std::string svg_of(const MeansChart& chart) {
-  using namespace svg;
-  constexpr double kLine = 14, kMaxName = 240;
+charts::Diagram draw_chart(const MeansChart& chart) {
+  using namespace charts;
+  using picture::text_width;
+  constexpr double kLine = 14, kMaxName = 240, kTop = 16;
   Extent extent, intervals;
   double names = 0, labels = 0, row_height = 0;
   bool has_gap = false;
@@ -79,34 +81,37 @@ std::string svg_of(const MeansChart& chart) {
   }
   if (extent.is_empty() || !(extent.has_width() || intervals.has_width() || has_gap)) return {};
   const Scale scale = value_scale(chart.title, chart.unit, extent.in_proportion(chart.unit), intervals);
-  const double left = names + 24, right = kWidth - std::min(labels, 280.0) - 20;
+  const double left = names + 24, right = kChartWidth - std::min(labels, 280.0) - 20;
   const double bottom = kTop + row_height * static_cast<double>(chart.rows.size());
-  const auto at = [x = scale.axis(left, right)](double value) { return x.at(value); };
-  std::string body;
-  for (const Tick& tick : scale.horizontal_ticks(right - left)) {
-    body += line(at(tick.value), kTop, at(tick.value), bottom, kHairline, 1);
-    body += text_at(at(tick.value), bottom + 18, tick.text, "middle", kQuiet);
+  const charts::Axis axis = scale.axis(left, right);
+  Shapes shapes;
+  for (const Tick& tick : scale.ticks(axis)) {
+    const double x = axis.at(tick.value);
+    shapes.push_back(rule({x, kTop}, {x, bottom}));
+    shapes.push_back(label({x, bottom + 14}, tick.text, Align::centre, Ink::quiet));
   }
   for (std::size_t i = 0; i < chart.rows.size(); ++i) {
     const ChartMean& one = chart.rows[i].means.front();
-    const std::string color = stroke_of(chart.rows.size() <= kStrokeCount ? i : 0).color;
+    const Colour colour = stroke_of(chart.rows.size() <= kStrokeCount ? i : 0).colour;
     const double y = kTop + row_height * (static_cast<double>(i) + 0.5);
     const std::vector<std::string> lines = name_lines(chart.rows[i].name, kMaxName);
-    const double first = y + 4 - kLine * (static_cast<double>(lines.size()) - 1) / 2;
+    const double first = y - kLine * (static_cast<double>(lines.size()) - 1) / 2;
     for (std::size_t k = 0; k < lines.size(); ++k)
-      body += text_at(left - 10, first + kLine * static_cast<double>(k), fitted(lines[k], kMaxName), "end");
+      shapes.push_back(label({left - 10, first + kLine * static_cast<double>(k)}, picture::elided(lines[k], kMaxName),
+                             Align::right));
     if (one.mean) {
       if (const auto& interval = one.mean->interval)
-        body += line(at(interval->low), y, at(interval->high), y, color, 5);
-      body += dot(at(one.mean->value), y, color, one.is_partial);
+        shapes.push_back(line({{axis.at(interval->low), y}, {axis.at(interval->high), y}}, {colour}, 5));
+      shapes.push_back(dot({axis.at(one.mean->value), y}, colour, one.is_partial));
     }
-    if (one.published) body += diamond(at(*one.published), y, kInk, "none");
-    body += text_at(right + 14, y + 4, mean_label(chart.unit, one), "start", kQuiet);
+    if (one.published) shapes.push_back(diamond({axis.at(*one.published), y}, {Ink::text}, Ink::none));
+    shapes.push_back(label({right + 14, y}, mean_label(chart.unit, one), Align::left, Ink::quiet));
   }
-  const std::string title = scale.label(kWidth - 32);
+  const std::string title = scale.label(kChartWidth - 32);
   const double half = text_width(title) / 2;
-  body += text_at(std::max(half, std::min((left + right) / 2, kWidth - half)), bottom + kBottom - 8, title, "middle");
-  return document(bottom + kBottom, chart.title, body);
+  shapes.push_back(
+      label({std::max(half, std::min((left + right) / 2, kChartWidth - half)), bottom + 34}, title, Align::centre));
+  return {kChartWidth, bottom + 46, std::move(shapes), chart.title};
 }
 
 }  // namespace orrery::experiment

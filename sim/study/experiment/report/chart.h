@@ -1,4 +1,4 @@
-// The charts of a report, as SVG. Values are in base units. A chart without anything to show is an empty string.
+// The charts of a report, as shapes. Values are in base units. A chart without anything to show has no shapes.
 #pragma once
 
 #include <optional>
@@ -29,7 +29,7 @@ struct SpreadChart {
   std::vector<SpreadCurve> curves;
   Encoding encoding;
 };
-std::string svg_of(const SpreadChart& chart);
+charts::Diagram draw_chart(const SpreadChart& chart);
 
 // A curve for each histogram, over a logarithmic axis.
 struct HistogramChart {
@@ -39,7 +39,7 @@ struct HistogramChart {
   Encoding encoding;
   bool is_tail = false;  // the share above each value, also on a logarithmic axis, instead of the CDF
 };
-std::string svg_of(const HistogramChart& chart);
+charts::Diagram draw_chart(const HistogramChart& chart);
 
 // A mean over seeds.
 struct ChartMean {
@@ -61,7 +61,7 @@ struct MeansChart {
   MetricUnit unit = MetricUnit::count;
   std::vector<ChartRow> rows = {};
 };
-std::string svg_of(const MeansChart& chart);
+charts::Diagram draw_chart(const MeansChart& chart);
 
 // A mean for each row and column: a line for each row, or a heat map.
 struct GridChart {
@@ -82,7 +82,7 @@ struct GridChart {
     return lines_per_panel() <= (is_time ? max_bands : 16);
   }
 };
-std::string line_chart(const GridChart& chart);
-std::string heat_map(const GridChart& chart);
+charts::Diagram line_chart(const GridChart& chart);
+charts::Diagram heat_map(const GridChart& chart);
 
 }  // namespace orrery::experiment

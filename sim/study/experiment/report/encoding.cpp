@@ -37,8 +37,9 @@ class FactorEncoder {
     for (const Dimension& factor : factors) orders_.push_back(display_order(factor));
     choose_colour();
     choose_dashes();
-    has_ramp_ = size(colour_) > svg::kStrokeCount && (size(colour_) > svg::kStrokeCount * kDashPatterns ||
-                                                      numeric_values(factors_[colour_].values, factors_[colour_].path));
+    has_ramp_ =
+        size(colour_) > charts::kStrokeCount && (size(colour_) > charts::kStrokeCount * kDashPatterns ||
+                                                 numeric_values(factors_[colour_].values, factors_[colour_].path));
   }
 
   Encoding encoding() const {
@@ -64,7 +65,7 @@ class FactorEncoder {
 
   // Dashes crowd a panel, so facets are preferred for many lines unless there would be too many of them.
   void choose_dashes() {
-    if (size(colour_) > svg::kStrokeCount) return;
+    if (size(colour_) > charts::kStrokeCount) return;
     const auto found = std::ranges::find_if(faceted_, [&](std::size_t factor) {
       return size(factor) <= kDashPatterns &&
              (size(colour_) * size(factor) <= kComfortableLines || facet_count() > kComfortableFacets);
@@ -75,12 +76,12 @@ class FactorEncoder {
   }
 
   // Both arguments are ranks in display order. Without a factor of their own, dashes support the colours.
-  svg::Stroke stroke(std::size_t colour, std::size_t dashes) const {
-    if (has_ramp_) return svg::stroke_of(colour, size(colour_));
+  charts::Stroke stroke(std::size_t colour, std::size_t dashes) const {
+    if (has_ramp_) return charts::stroke_of(colour, size(colour_));
     // The other charts of a single factor colour its levels in the given order.
     colour = orders_[colour_][colour];
-    if (!dashes_) dashes = size(colour_) > svg::kStrokeCount ? colour / svg::kStrokeCount : colour;
-    return {svg::stroke_of(colour).color, svg::stroke_of(dashes).dashes};
+    if (!dashes_) dashes = size(colour_) > charts::kStrokeCount ? colour / charts::kStrokeCount : colour;
+    return {charts::stroke_of(colour).colour, charts::stroke_of(dashes).dash};
   }
 
   Facet facet(std::size_t index) const {
@@ -123,7 +124,7 @@ class FactorEncoder {
     const std::size_t dashed = *dashes_;
     rows.push_back({factors_[dashed].name});
     for (std::size_t rank = 0; rank < size(dashed); ++rank)
-      rows.back().entries.push_back({name(dashed, rank), {std::string(svg::kInk), stroke(0, rank).dashes}});
+      rows.back().entries.push_back({name(dashed, rank), {{charts::Ink::text}, stroke(0, rank).dash}});
     return rows;
   }
 
@@ -151,7 +152,7 @@ Encoding encode(std::span<const Dimension> factors, std::vector<std::size_t> pri
   ORRERY_CHECK(priority.size() == factors.size(), "a priority for each factor of a chart");
   if (!factors.empty()) return FactorEncoder(factors, std::move(priority)).encoding();
   Encoding single;
-  single.facets.front().series.push_back({0, "", svg::stroke_of(0)});
+  single.facets.front().series.push_back({0, "", charts::stroke_of(0)});
   return single;
 }
 

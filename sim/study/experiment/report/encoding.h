@@ -7,14 +7,14 @@
 #include <vector>
 
 #include "study/experiment/experiment.h"
-#include "study/experiment/report/svg.h"
+#include "view/charts/marks.h"
 
 namespace orrery::experiment {
 
 struct LegendEntry {
   enum class Symbol : std::uint8_t { line, dot, ring, diamond };
   std::string name;
-  svg::Stroke stroke;
+  charts::Stroke stroke;
   Symbol symbol = Symbol::line;
 };
 
@@ -27,7 +27,7 @@ struct LegendRow {
 struct EncodedSeries {
   std::size_t index = 0;  // among all combinations, with the last factor changing fastest
   std::string name;
-  svg::Stroke stroke;
+  charts::Stroke stroke;
 };
 
 struct Facet {

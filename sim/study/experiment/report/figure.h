@@ -8,11 +8,11 @@
 #include "study/experiment/report/encoding.h"
 #include "study/experiment/report/scale.h"
 
-namespace orrery::experiment::svg {
+namespace orrery::experiment {
 
 // Maps values in base units to the page.
 struct PanelAxes {
-  Axis x, y;
+  charts::Axis x, y;
 };
 
 struct Figure {
@@ -20,14 +20,13 @@ struct Figure {
   Scale x, y;
   Encoding encoding;
 };
-// The whole SVG document. `draw` returns the marks of one series.
-using SeriesPainter = std::function<std::string(const EncodedSeries&, const PanelAxes&)>;
-std::string draw_figure(const Figure& figure, const SeriesPainter& draw);
+// `draw` returns the marks of one series.
+using SeriesPainter = std::function<charts::Shapes(const EncodedSeries&, const PanelAxes&)>;
+charts::Diagram draw_figure(const Figure& figure, const SeriesPainter& draw);
 
-struct PlotPoint {
-  double x = 0, y = 0;
-};
+inline constexpr double kCurveWidth = 1.8;
+
 // A staircase that has the height `start` before its first step. The steps ascend in x. It is cut at the panel's sides.
-std::string step_path(double start, std::span<const PlotPoint> steps, const PanelAxes& axes);
+std::vector<charts::Point> step_path(double start, std::span<const charts::Point> steps, const PanelAxes& axes);
 
-}  // namespace orrery::experiment::svg
+}  // namespace orrery::experiment

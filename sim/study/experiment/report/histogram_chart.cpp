@@ -8,8 +8,8 @@ namespace orrery::experiment {
 namespace {
 
 // The share of the samples at or below the middle of each bucket.
-std::vector<svg::PlotPoint> cumulative_steps(const Histogram& histogram) {
-  std::vector<svg::PlotPoint> steps;
+std::vector<charts::Point> cumulative_steps(const Histogram& histogram) {
+  std::vector<charts::Point> steps;
   double seen = 0;
   for (const auto& [low, high, count] : histogram.buckets()) {
     seen += static_cast<double>(count);
@@ -19,7 +19,7 @@ std::vector<svg::PlotPoint> cumulative_steps(const Histogram& histogram) {
 }
 
 // Adds a range of quantiles of the positive samples.
-void add_quantile_range(svg::Extent& extent, const Histogram& histogram, Interval quantiles) {
+void add_quantile_range(Extent& extent, const Histogram& histogram, Interval quantiles) {
   double zeros = 0;
   for (const auto& [value, share] : cumulative_steps(histogram)) {
     if (value == 0) {
@@ -34,8 +34,7 @@ void add_quantile_range(svg::Extent& extent, const Histogram& histogram, Interva
 
 }  // namespace
 
-std::string svg_of(const HistogramChart& chart) {
-  using namespace svg;
+charts::Diagram draw_chart(const HistogramChart& chart) {
   // Outside these quantiles a curve is almost flat.
   const Interval shown = chart.is_tail ? Interval{0.25, 1} : Interval{0.02, 0.995};
   Extent extent;
@@ -48,10 +47,10 @@ std::string svg_of(const HistogramChart& chart) {
   const Scale shares = chart.is_tail ? share_scale("samples above the value", 0.5 / samples)
                                      : share_scale("samples at or below the value");
   const auto draw = [&](const EncodedSeries& series, const PanelAxes& axes) {
-    std::vector<PlotPoint> steps = cumulative_steps(chart.histograms[series.index]);
+    std::vector<charts::Point> steps = cumulative_steps(chart.histograms[series.index]);
     if (chart.is_tail)
-      for (PlotPoint& step : steps) step.y = 1 - step.y;
-    return curve(step_path(chart.is_tail ? 1 : 0, steps, axes), series.stroke);
+      for (charts::Point& step : steps) step.y = 1 - step.y;
+    return charts::Shapes{charts::line(step_path(chart.is_tail ? 1 : 0, steps, axes), series.stroke, kCurveWidth)};
   };
   return draw_figure({chart.title, logarithmic_scale(chart.title, chart.unit, extent), shares, chart.encoding}, draw);
 }

@@ -22,17 +22,18 @@ class ParetoPlot {
     }
   }
 
-  std::string draw() const {
+  charts::Diagram draw() const {
     if (front_.empty() && others_.empty()) return {};
-    svg::Figure figure{fmt::format("Pareto plot of {} and {}", chart_.x.title, chart_.y.title),
-                       scale(chart_.x, &ParetoPoint::x), scale(chart_.y, &ParetoPoint::y), encode({}, {})};
+    Figure figure{fmt::format("Pareto plot of {} and {}", chart_.x.title, chart_.y.title),
+                  scale(chart_.x, &ParetoPoint::x), scale(chart_.y, &ParetoPoint::y), encode({}, {})};
     figure.encoding.legend = {legend()};
-    return svg::draw_figure(figure, [&](const EncodedSeries&, const svg::PanelAxes& axes) {
-      std::string marks;
-      for (const Numbered& point : others_) marks += mark(point, axes);
-      marks += staircase(axes);
-      for (const Numbered& point : front_) marks += mark(point, axes);
-      return marks + numbers(axes);
+    return draw_figure(figure, [&](const EncodedSeries&, const PanelAxes& axes) {
+      charts::Shapes marks;
+      for (const Numbered& point : others_) add_point(marks, point, axes);
+      marks.push_back(staircase(axes));
+      for (const Numbered& point : front_) add_point(marks, point, axes);
+      add_numbers(marks, axes);
+      return marks;
     });
   }
 
@@ -40,16 +41,18 @@ class ParetoPlot {
   struct Numbered : ParetoPoint {
     std::size_t number = 0;  // only on the front
   };
-  static svg::Stroke stroke(bool is_on_front) { return is_on_front ? svg::stroke_of(0) : svg::Stroke{"#9CA3AF"}; }
+  static charts::Stroke stroke(bool is_on_front) {
+    return is_on_front ? charts::stroke_of(0) : charts::Stroke{{charts::Ink::down}};
+  }
 
-  svg::Scale scale(const ParetoAxis& axis, Estimate ParetoPoint::* estimate) const {
-    svg::Extent values, intervals;
+  Scale scale(const ParetoAxis& axis, Estimate ParetoPoint::* estimate) const {
+    Extent values, intervals;
     for (const Numbered& point : others_) values.add((point.*estimate).value);
     for (const Numbered& point : front_) {
       values.add((point.*estimate).value);
       intervals.add((point.*estimate).interval);
     }
-    return svg::value_scale(axis.title, axis.unit, values, intervals);
+    return value_scale(axis.title, axis.unit, values, intervals);
   }
 
   LegendRow legend() const {
@@ -65,50 +68,49 @@ class ParetoPlot {
   }
 
   // Only the front has error bars, because those of all points would hide it.
-  std::string mark(const ParetoPoint& point, const svg::PanelAxes& axes) const {
+  void add_point(charts::Shapes& shapes, const ParetoPoint& point, const PanelAxes& axes) const {
     const double x = axes.x.at(point.x.value), y = axes.y.at(point.y.value);
-    const std::string color = stroke(point.is_on_front).color;
-    std::string marks;
+    const charts::Stroke own = stroke(point.is_on_front);
+    charts::Shapes marks;
     if (const auto& interval = point.x.interval; interval && point.is_on_front)
-      marks += svg::line(axes.x.at(interval->low), y, axes.x.at(interval->high), y, color, 1);
+      marks.push_back(charts::line({{axes.x.at(interval->low), y}, {axes.x.at(interval->high), y}}, own));
     if (const auto& interval = point.y.interval; interval && point.is_on_front)
-      marks += svg::line(x, axes.y.at(interval->low), x, axes.y.at(interval->high), color, 1);
-    return svg::group("point", marks + svg::dot(x, y, color, !point.meets_target),
-                      fmt::format("{}: {}, {}", point.name, estimate_text(chart_.x.unit, point.x),
-                                  estimate_text(chart_.y.unit, point.y)));
+      marks.push_back(charts::line({{x, axes.y.at(interval->low)}, {x, axes.y.at(interval->high)}}, own));
+    marks.push_back(charts::dot({x, y}, own.colour, !point.meets_target));
+    charts::add_part(shapes, "point", std::move(marks),
+                     fmt::format("{}: {}, {}", point.name, estimate_text(chart_.x.unit, point.x),
+                                 estimate_text(chart_.y.unit, point.y)));
   }
 
   // The edge of the region that the front dominates. A straight line would suggest designs between the points.
-  std::string staircase(const svg::PanelAxes& axes) const {
+  charts::Shape staircase(const PanelAxes& axes) const {
     std::vector<Numbered> sorted = front_;
     std::ranges::stable_sort(
         sorted, {}, [&](const Numbered& point) { return chart_.x.is_maximised ? -point.x.value : point.x.value; });
-    std::string path;
+    std::vector<charts::Point> path;
     for (const Numbered& point : sorted) {
       const double x = axes.x.at(point.x.value), y = axes.y.at(point.y.value);
-      path += path.empty() ? fmt::format("M{:.1f} {:.1f}", x, y) : fmt::format("H{:.1f}V{:.1f}", x, y);
+      if (!path.empty()) path.push_back({x, path.back().y});
+      path.push_back({x, y});
     }
-    return svg::curve(path, {stroke(true).color, "2 2.5"});
+    return charts::line(std::move(path), {stroke(true).colour, 2}, kCurveWidth);
   }
 
   // A number stands on the better side of its point, where no other point is. It is omitted if it would cover another.
-  std::string numbers(const svg::PanelAxes& axes) const {
-    std::vector<svg::PlotPoint> placed;
-    std::string marks;
+  void add_numbers(charts::Shapes& shapes, const PanelAxes& axes) const {
+    std::vector<charts::Point> placed;
     for (const Numbered& point : front_) {
-      const double x =
-          std::max(axes.x.at(point.x.value) + (chart_.x.is_maximised ? 11 : -11), axes.x.at(axes.x.low()) + 8);
+      const double x = std::max(axes.x.at(point.x.value) + (chart_.x.is_maximised ? 11 : -11), axes.x.from + 8);
       const double y = axes.y.at(point.y.value);
-      const bool is_above = chart_.y.is_maximised || y + 16 > axes.y.at(axes.y.low());
-      const svg::PlotPoint place{x, y + (is_above ? -6 : 14)};
-      const auto overlaps = [&](const svg::PlotPoint& other) {
+      const bool is_above = chart_.y.is_maximised || y + 16 > axes.y.from;
+      const charts::Point place{x, y + (is_above ? -10 : 10)};
+      const auto overlaps = [&](const charts::Point& other) {
         return std::fabs(other.x - place.x) < 15 && std::fabs(other.y - place.y) < 11;
       };
       if (std::ranges::any_of(placed, overlaps)) continue;
       placed.push_back(place);
-      marks += svg::text_at(place.x, place.y, std::to_string(point.number), "middle");
+      shapes.push_back(charts::label(place, std::to_string(point.number), charts::Align::centre));
     }
-    return marks;
   }
 
   const ParetoChart& chart_;
@@ -117,6 +119,6 @@ class ParetoPlot {
 
 }  // namespace
 
-std::string svg_of(const ParetoChart& chart) { return ParetoPlot(chart).draw(); }
+picture::Diagram draw_chart(const ParetoChart& chart) { return ParetoPlot(chart).draw(); }
 
 }  // namespace orrery::experiment

@@ -6,6 +6,7 @@
 
 #include "parts/kit/metric.h"
 #include "study/experiment/analysis/statistics.h"
+#include "view/picture.h"
 
 namespace orrery::experiment {
 
@@ -28,7 +29,7 @@ struct ParetoChart {
   std::vector<ParetoPoint> points = {};
 };
 
-// Empty if no point is finite.
-std::string svg_of(const ParetoChart& chart);
+// Without shapes if no point is finite.
+picture::Diagram draw_chart(const ParetoChart& chart);
 
 }  // namespace orrery::experiment

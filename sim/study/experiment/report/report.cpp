@@ -17,6 +17,7 @@
 #include "study/experiment/report/report_csv.h"
 #include "study/experiment/report/tuning_charts.h"
 #include "study/experiment/tuning/tuning_text.h"
+#include "view/charts/svg.h"
 
 namespace orrery::experiment {
 
@@ -154,7 +155,7 @@ std::string published_section(const Experiment& experiment, const Summary& summa
 std::string code(const std::string& text) { return fmt::format("<pre><code>{}</code></pre>\n", xml_text(text)); }
 
 std::string figure_html(const ReportChart& chart, std::size_t number, const std::string& note = {}) {
-  return fmt::format("<figure>{}<figcaption>Figure {}. {}</figcaption></figure>\n", chart.svg, number,
+  return fmt::format("<figure>{}<figcaption>Figure {}. {}</figcaption></figure>\n", chart_svg(chart.diagram), number,
                      xml_text(chart.caption + (note.empty() ? "" : " " + note)));
 }
 
@@ -319,10 +320,10 @@ tl::expected<void, std::string> write_report(const fs::path& folder, const Exper
   std::vector<std::vector<ReportChart>> charts;
   std::size_t figure = 0;
   for (const ReportChart& chart : tuning_charts(experiment, summary))
-    files.add(fmt::format("figure-{}.svg", ++figure), chart.svg);
+    files.add(fmt::format("figure-{}.svg", ++figure), chart_svg(chart.diagram));
   for (std::size_t measure = 0; measure < experiment.scalar_measures(); ++measure)
     for (const ReportChart& chart : charts.emplace_back(charts_of(labelled, summary, store, measure)))
-      files.add(fmt::format("figure-{}.svg", ++figure), chart.svg);
+      files.add(fmt::format("figure-{}.svg", ++figure), chart_svg(chart.diagram));
   files.add(kReportFile, page(folder, experiment, labelled, summary, charts, command));
   add_csv_files(files, experiment, summary, store);
   std::size_t histogram = 0;

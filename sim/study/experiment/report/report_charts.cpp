@@ -12,7 +12,7 @@
 #include "study/experiment/planning/factor_label.h"
 #include "study/experiment/planning/values.h"
 #include "study/experiment/report/chart.h"
-#include "study/experiment/report/svg.h"
+#include "view/charts/marks.h"
 
 namespace orrery::experiment {
 
@@ -39,7 +39,7 @@ struct ChartFactors {
     return std::ranges::max(positions(), {}, [&](std::size_t factor) {
       const std::vector<std::string>& values = dimensions[factor].values;
       const std::size_t count = values.size();
-      return std::tuple(numeric_values(values, dimensions[factor].path).has_value(), count > svg::kStrokeCount,
+      return std::tuple(numeric_values(values, dimensions[factor].path).has_value(), count > charts::kStrokeCount,
                         count > 2, roles[factor], count);
     });
   }
@@ -120,8 +120,8 @@ class ChartChoice {
   }
 
  private:
-  void add(const char* title, std::string svg, std::string caption) {
-    if (!svg.empty()) charts_.push_back({title, std::move(svg), std::move(caption)});
+  void add(const char* title, charts::Diagram diagram, std::string caption) {
+    if (!diagram.shapes.empty()) charts_.push_back({title, std::move(diagram), std::move(caption)});
   }
 
   ChartMean mean_of_level(std::size_t level) const {
@@ -169,7 +169,7 @@ class ChartChoice {
     MeansChart chart{title_, measure_.unit};
     for (std::size_t level = 0; level < experiment_.levels.size(); ++level)
       chart.rows.push_back({wording::level_phrase(experiment_, level), {mean_of_level(level)}});
-    add("Means", svg_of(chart),
+    add("Means", draw_chart(chart),
         "The mean of each level with its 95% confidence interval." + key_of(chart.rows) + published_key(true));
   }
 
@@ -197,7 +197,7 @@ class ChartChoice {
   }
 
   void add_spread(const Store& store) {
-    if (experiment_.levels.size() > svg::kStrokeCount || experiment_.seeds.count() < 2) return;
+    if (experiment_.levels.size() > charts::kStrokeCount || experiment_.seeds.count() < 2) return;
     // Without variation between the seeds, the curves would only repeat the means.
     if (std::ranges::all_of(summary_.figures[index_], &LevelFigures::is_constant)) return;
     SpreadChart chart{title_, measure_.unit, {}, levels_};
@@ -214,7 +214,7 @@ class ChartChoice {
             share && published.is_point() && published.level == level && published.measure == index_)
           curve.marks.push_back({published.value, *share});
     }
-    add("Distribution", svg_of(chart),
+    add("Distribution", draw_chart(chart),
         fmt::format("Cumulative distribution: the fraction of runs at or below each value.{}{}{}{}", levels_.caption,
                     has_never ? " Runs with the value \"never\" keep a curve below 100%." : "",
                     has_missing ? " Runs without a value are left out." : "", published_key(false)));
@@ -226,11 +226,11 @@ class ChartChoice {
     if (std::ranges::any_of(chart.histograms,
                             [](const Histogram& one) { return one.count() > 0 && one.minimum() == 0; }))
       notes += " Samples of 0 lie to the left of the axis.";
-    add("Samples", svg_of(chart),
+    add("Samples", draw_chart(chart),
         "Cumulative distribution (CDF) of the samples of all runs, on a logarithmic axis that covers p2 to p99.5." +
             notes);
     chart.is_tail = true;
-    add("Tail", svg_of(chart),
+    add("Tail", draw_chart(chart),
         "Tail of the same distribution, on logarithmic axes. A curve crosses 1% at its p99." + notes);
   }
 

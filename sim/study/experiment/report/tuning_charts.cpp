@@ -15,7 +15,7 @@ std::vector<ReportChart> tuning_charts(const Experiment& experiment, const Summa
       chart.points.push_back({experiment.levels[one.level].name, *x, *y, one.is_eligible(), one.is_best()});
   }
   if (chart.points.empty()) return {};
-  return {{"Pareto front", svg_of(chart),
+  return {{"Pareto front", draw_chart(chart),
            "Means of the finalists on the fresh seeds, with 95% confidence intervals. The numbers are the rows of the "
            "table. Along the front, one objective improves only at the cost of the other."}};
 }

@@ -1,4 +1,4 @@
-#include "bridges/export/svg.h"
+#include "view/charts/svg.h"
 
 #include <algorithm>
 #include <cmath>
@@ -25,6 +25,18 @@ class SvgBody {
       case picture::Form::label: break;
     }
     add_text(shape, shape.points.front());
+  }
+
+  // As a group with the class of their subject, and with their tooltip.
+  void add_part(std::span<const picture::Shape> shapes) {
+    const picture::Shape& first = shapes.front();
+    const bool is_group = !first.subject.type.empty();
+    if (is_group)
+      elements_ += fmt::format("<g class=\"{}\">{}\n", xml_text(first.subject.type),
+                               first.tip.empty() ? "" : "<title>" + xml_text(first.tip) + "</title>");
+    for (const picture::Shape& shape : shapes)
+      if (!shape.points.empty()) add(shape);
+    if (is_group) elements_ += "</g>\n";
   }
 
   std::string text() const {
@@ -56,8 +68,8 @@ class SvgBody {
   static std::string stroke(const Shape& shape) {
     if (shape.stroke.ink == Ink::none) return {};
     std::string text = paint("stroke", shape.stroke) + fmt::format(" stroke-width=\"{}\"", rounded(shape.stroke_width));
-    const double dash = std::min(shape.stroke_width, 2.5);
-    if (shape.is_dashed) text += fmt::format(" stroke-dasharray=\"{} {}\"", rounded(4 * dash), rounded(3 * dash));
+    const auto [dash, gap] = picture::dashes_of(shape);
+    if (shape.is_dashed) text += fmt::format(" stroke-dasharray=\"{} {}\"", rounded(dash), rounded(gap));
     return text;
   }
 
@@ -172,7 +184,28 @@ class SvgBody {
   std::set<picture::Rgb> hatchings_;
 };
 
+std::string svg_element(const picture::Diagram& diagram, std::string_view title, const std::string& content) {
+  return fmt::format(
+      "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0:.0f}\" height=\"{1:.0f}\" viewBox=\"0 0 {0:.0f} {1:.0f}\" "
+      "role=\"img\" font-family=\"Inter, Helvetica, Arial, sans-serif\" fill=\"none\" stroke-linejoin=\"round\">\n"
+      "<title>{2}</title>\n{3}</svg>\n",
+      diagram.width, diagram.height, xml_text(title), content);
+}
+
 }  // namespace
+
+std::string chart_svg(const picture::Diagram& chart) {
+  if (chart.shapes.empty()) return {};
+  SvgBody body;
+  body.add({.points = {{0, 0}, {chart.width, chart.height}}, .fill = {picture::Ink::surface}});
+  for (auto first = chart.shapes.begin(); first != chart.shapes.end();) {
+    const auto end = std::find_if(first, chart.shapes.end(),
+                                  [&](const picture::Shape& shape) { return shape.subject != first->subject; });
+    body.add_part({first, end});
+    first = end;
+  }
+  return svg_element(chart, chart.summary, body.text());
+}
 
 std::string svg_of(const picture::Diagram& diagram, Instant time, std::string_view title) {
   SvgBody body;
@@ -184,12 +217,8 @@ std::string svg_of(const picture::Diagram& diagram, Instant time, std::string_vi
     for (picture::Point& point : shape.points) point = {point.x + by.x, point.y + by.y};
     body.add(shape);
   }
-  return fmt::format(
-      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-      "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0:.0f}\" height=\"{1:.0f}\" viewBox=\"0 0 {0:.0f} {1:.0f}\" "
-      "role=\"img\" font-family=\"Inter, Helvetica, Arial, sans-serif\" fill=\"none\" stroke-linejoin=\"round\">\n"
-      "<title>{2}</title>\n<desc>{3}</desc>\n{4}</svg>\n",
-      diagram.width, diagram.height, xml_text(title), xml_text(diagram.summary), body.text());
+  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" +
+         svg_element(diagram, title, fmt::format("<desc>{}</desc>\n{}", xml_text(diagram.summary), body.text()));
 }
 
 }  // namespace orrery
