@@ -27,6 +27,12 @@ bool can_fail_at_events(const ParameterValues& values) {
          (values.has(FailurePolicy::kPoisonRate.path) && values.number(FailurePolicy::kPoisonRate.path) > 0);
 }
 
+bool keeps_poison(const ParameterValues& view) {
+  FailurePolicy policy;
+  policy.exhausted = FailurePolicy::action_of(view.word("projection.on_failure"));
+  return policy.keeps_event();
+}
+
 std::string producer_names(const EventPath& path) {
   std::vector<std::string_view> names;
   for (const GroupSpec* group : path.stores) names.push_back(group->name);
@@ -41,6 +47,7 @@ StalledChanges::StalledChanges(const CheckedGroup& group)
       effect_(effect_of(*group.kind)),
       path_(*group.values, group.nodes.size()),
       can_fail_(effect_ == ConsumerRole::Effect::calls && can_fail_at_events(*group.values)),
+      stops_at_poison_(is_view(*group.kind) && keeps_poison(*group.values)),
       deployed_(Instant::start() +
                 (effect_ == ConsumerRole::Effect::calls ? group.values->duration("begins_at") : Duration())),
       instances_(group.nodes),
@@ -57,9 +64,7 @@ void StalledChanges::on_batch(const RecordBatch& batch) {
     }
     latest_ = record;
     follow_work(record, *instance);
-    // A view fails only at a poison change.
-    is_stuck_ = is_stuck_ || kPositionGone.is(record) ||
-                (effect_ == ConsumerRole::Effect::view && consuming::kWorkFailed.is(record));
+    is_stuck_ = is_stuck_ || kPositionGone.is(record) || (stops_at_poison_ && consuming::kWorkFailed.is(record));
   }
 }
 
@@ -101,7 +106,7 @@ void StalledChanges::read(const DataReport& report) {
 
   const Instant held_back = health_.held_back_since(end);
   const auto is_stalled = [&](Instant since) {
-    return end - std::max(since, deployed_) > health_.patience() && since < held_back;
+    return is_stuck_ || (end - std::max(since, deployed_) > health_.patience() && since < held_back);
   };
   const std::int64_t stalled = std::ranges::count_if(account->resting_since, is_stalled);
   if (stalled == 0) return;

@@ -40,8 +40,9 @@ class StalledChanges final : public DataChecker {
   const std::string group_;
   const ConsumerRole::Effect effect_;
   const EventPath path_;
-  const bool can_fail_;     // at an event, without a fault on the path
-  const Instant deployed_;  // nothing is expected earlier
+  const bool can_fail_;         // at an event, without a fault on the path
+  const bool stops_at_poison_;  // a view fails only at a poison change, and this one never gives that up
+  const Instant deployed_;      // nothing is expected earlier
   CheckedNodes instances_;
   PathHealth health_;
   Record latest_ = {};                                // of the instances; at the end, with the time of the end

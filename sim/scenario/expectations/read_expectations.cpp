@@ -176,6 +176,7 @@ class ExpectationReader {
     const auto is_checked = [&](const Selector* term) {
       Selector whole;
       whole.group = term->group;
+      whole.more = term->more;
       return term->text() == whole.text() && std::ranges::count(checked, term->group) > 0;
     };
     if (std::ranges::all_of(out_.of->terms(), is_checked)) return;

@@ -8,7 +8,7 @@ SYSTEM = """title: Scopes
 run_for: 4s
 system:
   user: { kind: client, arrivals: constant rate=20/s, keys: increasing, operation: put, calls: { db: { timeout: 1s } } }
-  guest: { kind: client, arrivals: constant rate=20/s, keys: increasing, operation: put, calls: { cache: { timeout: 1s } } }
+  guest: { kind: client, arrivals: constant rate=20/s, operation: put, calls: { cache: { timeout: 1s } } }
   payer: { kind: client, arrivals: constant rate=2/s, calls: { pay: { timeout: 10ms, retry: { max_attempts: 2 } } } }
   db: { kind: service, data: key-value }
   view: { kind: read-model, subscribes_to: db }

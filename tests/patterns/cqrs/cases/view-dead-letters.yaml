@@ -25,5 +25,6 @@ expect:
   - { event: rebuild_ended, of: page, is: 1 }
   - { metric: handled, of: operator, is: 9 }
   - { metric: reprocessed, of: operator, is: 0 }
-  - { invariants: no-lost-writes, is: violated }
+  - { invariants: no-lost-writes }
+  - { metric: data_set_aside, of: page, is: 9 }
 accept: [wrong data at page]
