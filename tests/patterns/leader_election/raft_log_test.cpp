@@ -4,6 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "base/core/random.h"
+#include "base/core/recoverable_checks.h"
 #include "parts/raft/raft_log.h"
 #include "parts/raft/raft_progress.h"
 #include "parts/raft/raft_rounds.h"
@@ -258,6 +259,17 @@ TEST_CASE("while a snapshot is on its way nothing is sent, until the follower ha
   follower.on_match(10);
   CHECK(follower.mode() == Progress::Mode::replicate);
   CHECK(follower.next() == 11);
+}
+
+TEST_CASE("sending what a follower's progress forbids fails a check") {
+  const RecoverableChecks recoverable;
+  Progress follower(5);
+  CHECK_THROWS_WITH(follower.on_sent(4), Catch::Contains("next entry"));
+  follower.on_sent(5);
+  CHECK_THROWS_WITH(follower.on_sent(5), Catch::Contains("one probe"));
+  follower.on_snapshot_sent(10, Instant());
+  CHECK_THROWS_WITH(follower.on_sent(11), Catch::Contains("snapshot is in flight"));
+  CHECK_THROWS_WITH(follower.on_snapshot_sent(9, Instant()), Catch::Contains("a snapshot that covers"));
 }
 
 TEST_CASE("a round is confirmed with all before it, and remembers when it began") {
