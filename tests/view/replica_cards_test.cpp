@@ -68,7 +68,7 @@ class ReplicaRun {
 };
 
 picture::RaftModel raft_model_of(const run_file::RunFile& file) {
-  picture::RaftModel model;
+  picture::RaftModel model(file);
   picture::RecordFeed(file, picture::RaftModel::events(), {RecordKind::restarted})
       .read_all([&](const run_file::Event& event) { model.follow(event.record); });
   return model;
@@ -146,6 +146,38 @@ TEST_CASE("replica cards: a crashed server keeps its log and falls behind, unles
   CHECK(model.log(restart.node, restart.id).last == 0);
   const Record installed = run.events("snapshot_installed").back();
   CHECK(model.log(installed.node, installed.id).last == installed.a);
+}
+
+TEST_CASE("replica cards: a crash that undoes a truncation brings back the terms of the old entries") {
+  const ReplicaRun run("leader-election/first-election", {});
+  const NodeId server = run.events("became_leader").front().node;
+  picture::RaftModel model(run.file());
+  Record record{};
+  record.kind = RecordKind::event;
+  record.node = server;
+  const auto follow = [&](std::string_view event, std::int64_t entry, std::int64_t term = 0) {
+    record.id = next(record.id);
+    record.name = name_id(event);
+    record.a = entry;
+    record.b = term;
+    model.follow(record);
+  };
+  const auto terms_at = [&](RecordId now) {
+    const picture::RaftModel::Log log = model.log(server, now);
+    std::vector<std::int64_t> terms(static_cast<std::size_t>(log.last));
+    std::ranges::generate(terms, [&, entry = 0]() mutable { return model.term_of(log, ++entry); });
+    return terms;
+  };
+  follow("entry_appended", 1, 1);
+  follow("entry_appended", 2, 2);
+  follow("entry_appended", 3, 2);
+  follow("log_truncated", 1);
+  follow("entry_appended", 2, 3);
+  const RecordId overwritten = record.id;
+  follow("log_recalled", 3);
+  follow("entry_recalled", 3, 2);
+  CHECK(terms_at(overwritten) == std::vector<std::int64_t>{1, 3});
+  CHECK(terms_at(record.id) == std::vector<std::int64_t>{1, 2, 2});
 }
 
 TEST_CASE("replica cards: batches grow with the load (long)") {

@@ -43,7 +43,7 @@ std::optional<ServerLogs::Clash> ServerLogs::append(Log& log, const replicated_l
 
 void ServerLogs::recall(Log& log, const replicated_log::LogRecalled& recalled) {
   log.snapshot = recalled.snapshot_index;
-  const std::int64_t last = recalled.last_index;
+  const std::int64_t last = std::max<std::int64_t>(recalled.last_index, 0);
   log.last = last <= log.last.index ? tree_.at(log.last, last) : LogEntry{last, LogEntry::kUnknown};
   forget();
 }
@@ -60,8 +60,8 @@ std::optional<ServerLogs::Clash> ServerLogs::recall_entry(Log& log, const replic
 std::optional<ServerLogs::Clash> ServerLogs::install(Log& log, const replicated_log::LoggedEntry& entry) {
   log.snapshot = entry.index;
   std::optional<Clash> clash;
-  const LogEntry own =
-      entry.index <= log.last.index ? tree_.at(log.last, entry.index) : LogEntry{entry.index, LogEntry::kUnknown};
+  const bool is_in_log = entry.index >= 0 && entry.index <= log.last.index;
+  const LogEntry own = is_in_log ? tree_.at(log.last, entry.index) : LogEntry{entry.index, LogEntry::kUnknown};
   // What follows upon the snapshot's last entry stays in the log, what follows upon another does not (Raft, figure 13).
   if (tree_.term(own) != entry.term) {
     const auto found = tree_.find(entry.index, entry.term);
@@ -73,6 +73,7 @@ std::optional<ServerLogs::Clash> ServerLogs::install(Log& log, const replicated_
 }
 
 void ServerLogs::forget() {
+  if (keep_ == Keep::all) return;
   std::int64_t needed = std::numeric_limits<std::int64_t>::max();
   for (const Log& log : logs_)
     if (log.last.index > 0) needed = std::min(needed, log.snapshot);

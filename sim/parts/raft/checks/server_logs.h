@@ -11,11 +11,14 @@
 
 namespace orrery {
 
-// Reads the events of log_records.h. What every server that holds a log has covered by a snapshot is forgotten, so that
-// memory stays flat where servers take snapshots; a server that is down for good keeps what it may come back with.
+// The history of one replica set's logs, from the events of log_events.h. Checkers and pictures read it.
 class ServerLogs {
  public:
-  explicit ServerLogs(std::size_t servers) : logs_(servers) {}
+  // `uncompacted` forgets the entries that every server with a log has in a snapshot, so that memory stays flat. A
+  // server that is down holds back that point. `all` keeps each earlier LogEntry readable.
+  enum class Keep : std::uint8_t { uncompacted, all };
+
+  explicit ServerLogs(std::size_t servers, Keep keep = Keep::uncompacted) : keep_(keep), logs_(servers) {}
 
   enum class Clash : std::uint8_t {
     other_content,      // an entry of this index and term holds something else in another log
@@ -40,6 +43,7 @@ class ServerLogs {
   std::optional<Clash> install(Log& log, const replicated_log::LoggedEntry& entry);
   void forget();
 
+  Keep keep_;
   LogTree tree_;
   std::vector<Log> logs_;  // by server
 };

@@ -14,7 +14,6 @@ namespace orrery::view {
 
 namespace {
 
-constexpr std::size_t kMostLeaseEvents = 2'000'000;
 constexpr std::size_t kMostNamed = 5;
 
 template <class Text>
@@ -40,57 +39,46 @@ Candidacies::Candidacies(const run_file::RunFile& file, const Ribbons& roles, co
       outages_(outages),
       tokens_(file, election::kFencingToken.id()),
       knownLeaders_(file, election::kKnownLeader.id()),
-      roleFeed_(file, {}, {RecordKind::crashed}, {kRoleField}) {
+      feed_(file,
+            {election::kLeaseRenewed, election::kLeaseExtended, election::kLeaseEnded, election::kCandidateQueued},
+            {RecordKind::crashed}, {kRoleField}),
+      granted_(file.info().nodes.size()),
+      ownLeases_(granted_.size()) {
   update();
 }
 
 void Candidacies::update() {
   tokens_.update();
   knownLeaders_.update();
-  readLeases();
-  roleFeed_.read_all([this](const run_file::Event& event) { followRole(event.record); });
+  feed_.read_all([this](const run_file::Event& event) {
+    if (index(event.record.node) >= granted_.size()) return;
+    event.record.kind == RecordKind::event ? followLease(event.record) : followRole(event.record);
+  });
   findContests();
 }
 
-void Candidacies::readLeases() {
-  granted_.resize(file_.info().nodes.size());
-  ownLeases_.resize(granted_.size());
-  const RecordId last = file_.last();
-  // The candidate is the event's `owner` if it has one, and otherwise the node that recorded it.
-  const auto read = [&](const auto& event, const auto& take) {
-    for (const run_file::Event& one : file_.events_of(RecordKind::event, event.id(), next(read_), kMostLeaseEvents)) {
-      const auto fields = event.of(one.record);
-      NodeId owner = one.record.node;
-      if constexpr (requires { fields.owner; }) owner = fields.owner;
-      if (one.record.id <= last && index(owner) < granted_.size()) take(one.record, fields, index(owner));
-    }
-  };
-  const auto renewal = [](const Record& record, Duration left) {
+void Candidacies::followLease(const Record& record) {
+  const auto renewal = [&](Duration left) {
     const Duration most = Duration::nanoseconds(Instant::max().nanoseconds() - record.time.nanoseconds());
     return LeaseRenewal{record.time, record.time + std::clamp(left, Duration(), most), record.id};
   };
-  read(election::kLeaseRenewed, [&](const Record& record, const election::LeaseRenewed& renewed, std::size_t owner) {
-    ownLeases_[owner].renewals.push_back(renewal(record, renewed.expires_in));
-  });
-  read(election::kLeaseExtended, [&](const Record& record, const election::LeaseExtended& extended, std::size_t owner) {
-    granted_[owner][extended.lease].renewals.push_back(renewal(record, extended.expires_in));
-  });
-  read(election::kLeaseEnded, [&](const Record& record, const election::LeaseEnded& ended, std::size_t owner) {
-    CandidateLease& lease = granted_[owner][ended.lease];
+  const auto isNode = [&](NodeId node) { return index(node) < granted_.size(); };
+  if (const auto renewed = election::kLeaseRenewed.in(record)) {
+    ownLeases_[index(record.node)].renewals.push_back(renewal(renewed->expires_in));
+  } else if (const auto extended = election::kLeaseExtended.in(record); extended && isNode(extended->owner)) {
+    granted_[index(extended->owner)][extended->lease].renewals.push_back(renewal(extended->expires_in));
+  } else if (const auto ended = election::kLeaseEnded.in(record); ended && isNode(ended->owner)) {
+    CandidateLease& lease = granted_[index(ended->owner)][ended->lease];
     lease.ended = std::min(lease.ended, record.time);
-    lease.hasExpired = ended.has_expired;
-  });
-  read(election::kCandidateQueued,
-       [&](const Record& record, const election::CandidateQueued& queued, std::size_t owner) {
-         CandidateLease& lease = granted_[owner][queued.lease];
-         lease.queued = std::min(lease.queued, record.time);
-         lease.position = queued.revision;
-       });
-  read_ = last;
+    lease.hasExpired = ended->has_expired;
+  } else if (const auto queued = election::kCandidateQueued.in(record)) {
+    CandidateLease& lease = granted_[index(record.node)][queued->lease];
+    lease.queued = std::min(lease.queued, record.time);
+    lease.position = queued->revision;
+  }
 }
 
 void Candidacies::followRole(const Record& record) {
-  if (index(record.node) >= file_.info().nodes.size()) return;
   const std::string& group = file_.info().nodes[index(record.node)].group;
   const std::optional<LeaderHistory::Period> ended = leaders_[group].follow(record, election::kLeader);
   if (!ended) return;

@@ -68,7 +68,7 @@ class Candidacies {
   std::string queueText(const Contest& contest, Instant time) const;
 
  private:
-  void readLeases();
+  void followLease(const Record& record);
   void followRole(const Record& record);
   void findContests();
   bool isPaused(NodeId node, Instant time) const;
@@ -77,12 +77,11 @@ class Candidacies {
   const Ribbons& roles_;
   const Outages& outages_;
   Ribbons tokens_, knownLeaders_;
-  picture::RecordFeed roleFeed_;
+  picture::RecordFeed feed_;
   std::map<std::string, LeaderHistory> leaders_;                      // by group
   std::map<std::string, std::vector<Contest::Overlap>> splitBrains_;  // by group
-  RecordId read_{};
-  std::vector<std::map<std::int64_t, CandidateLease>> granted_;  // by owner, then by lease id
-  std::vector<CandidateLease> ownLeases_;                        // by node
+  std::vector<std::map<std::int64_t, CandidateLease>> granted_;       // by owner, then by lease id
+  std::vector<CandidateLease> ownLeases_;                             // by node
   std::vector<Contest> contests_;
 };
 

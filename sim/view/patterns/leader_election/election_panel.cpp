@@ -16,7 +16,6 @@
 #include "view/patterns/panels/panel_kinds.h"
 #include "view/patterns/recording_groups.h"
 #include "view/record_feed.h"
-#include "view/run_scenario.h"
 #include "view/timeline_axis.h"
 
 namespace orrery::picture::panels {
@@ -31,10 +30,8 @@ class ElectionPanel final : public PanelSource {
         terms_(file, election::kTerm.id()),
         outages_(file),
         candidacies_(file, roles_, outages_),
-        feed_(file, RaftModel::events(), {RecordKind::restarted}) {
-    for (const run_file::Link& link : file.links())
-      if (const std::size_t size = view::setSizeOf(link); size > 0) set_sizes_[link.from] = size;
-  }
+        feed_(file, RaftModel::events(), {RecordKind::restarted}),
+        model_(file) {}
 
   // A single Raft server, such as a Kafka controller, has no election worth showing unless it grants leases.
   static bool applies(const run_file::RunFile& file) {
@@ -142,15 +139,12 @@ class ElectionPanel final : public PanelSource {
 
   void find_clusters() {
     clusters_.clear();
-    const auto& nodes = file_.info().nodes;
-    std::map<std::pair<std::uint32_t, std::size_t>, std::vector<NodeId>> by_set;
-    for (std::uint32_t i = 0, first = 0; i < nodes.size(); ++i) {
-      if (nodes[i].group != nodes[first].group) first = i;
-      if (terms_.of(NodeId{i}).empty()) continue;
-      const auto size = set_sizes_.find(nodes[i].group);
-      by_set[{first, size == set_sizes_.end() ? 0 : (i - first) / size->second}].push_back(NodeId{i});
+    for (std::uint32_t i = 0; i < file_.info().nodes.size(); ++i) {
+      const NodeId node{i};
+      if (terms_.of(node).empty()) continue;
+      if (clusters_.empty() || model_.set_of(clusters_.back().front()) != model_.set_of(node)) clusters_.emplace_back();
+      clusters_.back().push_back(node);
     }
-    for (auto& [set, members] : by_set) clusters_.push_back(std::move(members));
   }
 
   std::string role_word(const view::RibbonPiece& role) const { return state_text(file_.info(), role.value, role.type); }
@@ -329,8 +323,7 @@ class ElectionPanel final : public PanelSource {
   view::Candidacies candidacies_;
   RecordFeed feed_;
   RaftModel model_;
-  std::map<std::string, std::size_t> set_sizes_;  // of the groups that hold several replica sets
-  std::vector<std::vector<NodeId>> clusters_;     // the Raft servers
+  std::vector<std::vector<NodeId>> clusters_;  // the Raft servers
   std::vector<Row> rows_;
   NodeId selected_ = kNoNode;
 };

@@ -159,7 +159,8 @@ class RaftCards final : public GroupCards {
         is_main_(!has_sets_ && input.system.linked_to(group, LinkType::uses).empty()),
         has_clients_(!input.system.linked_to(group, LinkType::calls).empty()),
         set_size_(has_sets_ ? static_cast<std::size_t>(replica_set_size(*group.kind, group.values))
-                            : group.nodes.size()) {}
+                            : group.nodes.size()),
+        model_(input.file) {}
 
  private:
   void follow(const Record& record) override {

@@ -25,7 +25,8 @@ class RaftDiagram final : public RecordedDiagram {
                         {RecordKind::started, RecordKind::delivered, RecordKind::timer_fired, RecordKind::synced,
                          RecordKind::state}),
         servers_(servers),
-        shown_(std::span(servers.nodes).first(std::min(servers.nodes.size(), kRaftRowsMax))) {}
+        shown_(std::span(servers.nodes).first(std::min(servers.nodes.size(), kRaftRowsMax))),
+        model_(input.file) {}
 
  private:
   bool follow(const Record& record) override;

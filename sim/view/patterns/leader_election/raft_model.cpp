@@ -4,6 +4,7 @@
 
 #include "parts/raft/raft_events.h"
 #include "parts/raft/raft_messages.h"
+#include "view/run_scenario.h"
 
 namespace orrery::picture {
 
@@ -21,6 +22,17 @@ bool grants_vote(const run_file::Event& event, const Record& campaign) {
 
 }  // namespace
 
+RaftModel::RaftModel(const run_file::RunFile& file) {
+  std::map<std::string, std::size_t> set_sizes;  // of the groups that hold several sets
+  for (const run_file::Link& link : file.links())
+    if (const std::size_t size = view::setSizeOf(link); size > 0) set_sizes[link.from] = size;
+  const auto& nodes = file.info().nodes;
+  for (std::uint32_t i = 0, first = 0; i < nodes.size(); ++i) {
+    if (nodes[i].group != nodes[first].group || i - first == set_sizes[nodes[i].group]) first = i;
+    sets_.push_back(NodeId{first});
+  }
+}
+
 std::vector<Name> RaftModel::events() {
   using namespace raft;
   return {kEntryAppended,     kEntryRecalled,    kEntryApplied,    kLogTruncated,        kLogRecalled,
@@ -30,56 +42,45 @@ std::vector<Name> RaftModel::events() {
 }
 
 void RaftModel::follow(const Record& record) {
-  const auto changed = [&]() -> Log& { return logs_[record.node].change(record.id); };
-  if (record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk) changed() = {};
+  using namespace raft;
+  if (index(record.node) >= sets_.size()) return;
+  if (record.kind == RecordKind::restarted && !record.as<records::Restarted>().has_disk) follow_log(record);
   if (record.kind != RecordKind::event) return;
-  if (raft::kEntryAppended.is(record) || raft::kEntryRecalled.is(record)) {
-    const auto entry = record.as<raft::LoggedEntry>();
-    return append(changed(), entry.index, entry.term);
-  }
-  if (const auto applied = raft::kEntryApplied.in(record)) {
-    changed().applied = applied->index;
+  if (kEntryAppended.is(record) || kEntryRecalled.is(record)) return follow_log(record);
+  if (const auto applied = kEntryApplied.in(record)) {
+    logs_[record.node].change(record.id).applied = applied->index;
     return;
   }
   NodeId subject = record.node;
-  if (const auto sent = raft::kSnapshotSent.in(record)) subject = sent->follower;
-  if (const auto committed = raft::kChangeCommitted.in(record)) subject = committed->server;
+  if (const auto sent = kSnapshotSent.in(record)) subject = sent->follower;
+  if (const auto committed = kChangeCommitted.in(record)) subject = committed->server;
   records_.add(record, subject);
-  if (raft::kVoteGranted.is(record)) {
-    votes_.push_back(record);
-  } else if (const auto truncated = raft::kLogTruncated.in(record)) {
-    changed().last = truncated->index;
-  } else if (const auto kept = raft::kLogRecalled.in(record)) {
-    Log& recalled = changed();
-    recalled.last = kept->last_index;
-    recalled.applied = kept->snapshot_index;
+  if (kVoteGranted.is(record)) votes_.push_back(record);
+  if (kLogTruncated.is(record) || kLogRecalled.is(record) || kSnapshotInstalled.is(record)) follow_log(record);
+}
+
+void RaftModel::follow_log(const Record& record) {
+  Log& log = logs_[record.node].change(record.id);
+  if (record.kind == RecordKind::restarted) log = {};
+  if (const auto recalled = raft::kLogRecalled.in(record)) {
+    log.applied = recalled->snapshot_index;
   } else if (const auto snapshot = raft::kSnapshotInstalled.in(record)) {
-    // Section 7: only a log that agrees with the snapshot keeps its later entries.
-    Log& replaced = changed();
-    if (term_of(replaced, snapshot->index) != snapshot->term) {
-      replaced = {};
-      append(replaced, snapshot->index, snapshot->term);
-    }
-    replaced.applied = snapshot->index;
+    log.applied = snapshot->index;
+    if (term_of(log, snapshot->index) != snapshot->term) log.received = snapshot->index;
   }
-}
-
-std::size_t RaftModel::stretch_of(const Log& log, std::int64_t entry) const {
-  std::size_t found = log.stretch;
-  while (found != 0 && stretches_[found].first > entry) found = stretches_[found].previous;
-  return found;
-}
-
-void RaftModel::append(Log& log, std::int64_t entry, std::int64_t term) {
-  log.stretch = stretch_of(log, entry - 1);
-  log.last = entry;
-  if (stretches_[log.stretch].term == term) return;
-  stretches_.push_back({entry, term, log.stretch});
-  log.stretch = stretches_.size() - 1;
+  log.set = set_of(record.node);
+  const std::size_t servers = std::ranges::equal_range(sets_, log.set).size();
+  const std::size_t position = index(record.node) - index(log.set);
+  ServerLogs& history = histories_.try_emplace(log.set, servers, ServerLogs::Keep::all).first->second;
+  history.take(record, position);
+  log.last = history.last(position).index;
+  log.slot = history.last(position).slot;
 }
 
 std::int64_t RaftModel::term_of(const Log& log, std::int64_t entry) const {
-  return entry > log.last ? 0 : stretches_[stretch_of(log, entry)].term;
+  if (entry < std::max<std::int64_t>(1, log.received) || entry > log.last) return 0;
+  const LogTree& tree = histories_.at(log.set).tree();
+  return tree.term(tree.at({log.last, log.slot}, entry)).value_or(0);
 }
 
 std::span<const Record> RaftModel::votes_between(Instant from, Instant to) const {

@@ -1,4 +1,5 @@
-// The logs and elections of Raft servers at any event, for their cards, diagram and panel.
+// The logs and elections of Raft servers at any event, for their cards, diagram and panel. The logs come from
+// ServerLogs.
 #pragma once
 
 #include <cstdint>
@@ -6,6 +7,7 @@
 #include <span>
 #include <vector>
 
+#include "parts/raft/checks/server_logs.h"
 #include "run/run_file/run_file.h"
 #include "view/patterns/replicas/record_index.h"
 
@@ -14,15 +16,21 @@ namespace orrery::picture {
 class RaftModel {
  public:
   struct Log {
-    std::int64_t last = 0;     // the index of its last entry; 0: none
-    std::int64_t applied = 0;  // the server knows that the entries up to here are committed
-    std::size_t stretch = 0;   // for term_of
+    std::int64_t last = 0;      // the index of its last entry; 0: none
+    std::int64_t applied = 0;   // the server knows that the entries up to here are committed
+    std::int64_t received = 0;  // it got the entries before this one only in a snapshot
+    NodeId set = kNoNode;       // whose history has the last entry; set whenever `last` is positive
+    std::uint32_t slot = 0;     // of that LogEntry
   };
+
+  explicit RaftModel(const run_file::RunFile& file);
 
   static std::vector<Name> events();
   // Takes these events and restarts, in order, and ignores other kinds of record.
   void follow(const Record& record);
 
+  // The first node of the server's replica set.
+  NodeId set_of(NodeId server) const { return sets_.at(index(server)); }
   // The log of a crashed server stays as it was.
   Log log(NodeId server, RecordId now) const { return diagrams::value_at(logs_, server, now); }
   // 0 if the log lacks the entry, or received it in a snapshot.
@@ -39,19 +47,14 @@ class RaftModel {
   double batch_size(const run_file::RunFile& file, RecordId now, Instant time);
 
  private:
-  // Consecutive entries of one term. All versions of a log share their common stretches.
-  struct Stretch {
-    std::int64_t first = 0, term = 0;
-    std::size_t previous = 0;
-  };
   struct Ballots {
     RecordId campaign = {}, read = {};
     std::map<NodeId, RecordId> arrived = {};  // by voter
   };
-  std::size_t stretch_of(const Log& log, std::int64_t entry) const;
-  void append(Log& log, std::int64_t entry, std::int64_t term);
+  void follow_log(const Record& record);
 
-  std::vector<Stretch> stretches_ = std::vector<Stretch>(1);
+  std::vector<NodeId> sets_;                // by node
+  std::map<NodeId, ServerLogs> histories_;  // by set
   std::map<NodeId, diagrams::Timeline<Log>> logs_;
   std::vector<Record> votes_;
   RecordIndex records_;
