@@ -27,14 +27,14 @@ auto find_copy(TopicLogs::Message& message, const TopicLogs::Log& log, std::int6
 
 }  // namespace
 
+bool PartitionLeader::is_outdated(const Record& event) {
+  if (const auto led = kPartitionLed.in(event); led && led->epoch >= epoch)
+    *this = {event.node, led->epoch, led->log_end};
+  return has_replaced(event.node);
+}
+
 bool PartitionLeaders::is_outdated(const Record& event) {
-  if (!changes_log(event)) return false;
-  auto& [epoch, leader] = latest_[partition_changed(event)];
-  if (const auto led = kPartitionLed.in(event); led && led->epoch >= epoch) {
-    epoch = led->epoch;
-    leader = event.node;
-  }
-  return epoch > 0 && leader != event.node;
+  return changes_log(event) && latest_[partition_changed(event)].is_outdated(event);
 }
 
 const TopicLogs::Entry* TopicLogs::Log::find(std::int64_t offset, std::int64_t operation) const {
@@ -147,9 +147,8 @@ void TopicLogs::on_event(const Record& event) {
         identified(confirmed->broker, event.node, confirmed->operation, confirmed->message_id, event.time);
     change(message).is_acknowledged = true;
   } else if (changes_log(event) || kMessagesDeleted.is(event) || kCommittedTo.is(event)) {
-    Brokers& brokers = brokers_[group_of(event.node)];
-    Log& log = brokers.logs[partition_changed(event)];
-    const bool is_outdated = brokers.leaders.is_outdated(event);
+    Log& log = brokers_[group_of(event.node)].logs[partition_changed(event)];
+    const bool is_outdated = changes_log(event) && log.leader.is_outdated(event);
     if (kMessageStored.is(event)) return store(log, event, is_outdated);
     if (is_outdated) return;
     if (const auto deleted = kMessagesDeleted.in(event)) log.deleted_to = std::min(deleted->log_start, log.end());

@@ -19,16 +19,27 @@
 
 namespace orrery::pubsub {
 
-// The latest leader of each partition of a topic. A former leader may go on writing, and nobody will read that.
+// The latest leader of a partition. A former leader may go on writing, and nobody will read that.
+struct PartitionLeader {
+  NodeId node = kNoNode;     // kNoNode exactly until the first election
+  std::int64_t epoch = 0;    // never decreases
+  std::int64_t log_end = 0;  // at its election, including transaction markers
+
+  // Takes the events that change the partition's log. True if a former leader recorded the event.
+  bool is_outdated(const Record& event);
+  bool has_replaced(NodeId broker) const { return epoch > 0 && node != broker; }
+};
+
 class PartitionLeaders {
  public:
   // Takes every event of the topic's brokers. True where the event is a former leader's change of its log.
   bool is_outdated(const Record& event);
 
  private:
-  std::map<std::int64_t, std::pair<std::int64_t, NodeId>> latest_;  // epoch and leader, by partition
+  std::map<std::int32_t, PartitionLeader> latest_;  // by partition
 };
 
+// Metrics and checkers read it through DeliveryAccount, and pictures through TopicModel.
 class TopicLogs {
  public:
   struct Log;
@@ -68,9 +79,11 @@ class TopicLogs {
 
     std::int32_t partition = 0;
     std::int64_t first = 0;
-    std::vector<Entry> entries;  // from offset `first` on, as the latest leader has them
-    PackedMap<1, 3> archive;     // by earlier offset: the operation, number and copies of its message
-    std::int64_t committed_to = 0, deleted_to = 0;
+    std::vector<Entry> entries;     // from offset `first` on, as the latest leader has them
+    PackedMap<1, 3> archive;        // by earlier offset: the operation, number and copies of its message
+    std::int64_t committed_to = 0;  // Kafka's high watermark; only a truncation or a new leader lowers it
+    std::int64_t deleted_to = 0;    // by retention; at most end()
+    PartitionLeader leader;
     std::map<NodeId, std::int64_t> open;                             // where the transaction of a producer begins
     std::map<std::int64_t, std::pair<NodeId, std::int64_t>> marked;  // what was open, by the offset of its marker
   };
@@ -116,7 +129,6 @@ class TopicLogs {
     Instant succeeded = Instant::max();
   };
   struct Brokers {
-    PartitionLeaders leaders;
     std::map<std::int32_t, Log> logs;                   // by partition
     std::unordered_map<std::int64_t, Message*> by_id;   // message_id, for those not from publishers
     std::unordered_map<std::int64_t, Message*> latest;  // of these, by operation

@@ -60,6 +60,7 @@ TopicModel::TopicModel(const SystemGraph& system, const RunInfo& info, const Gro
                                            : Protocol::sessions),
       slot_(protocol_ == Protocol::offsets ? slot_of(broker, topic_) : TopicSlot{}),
       search_interval_(info.end.since_start() / std::int64_t{100}) {
+  logs_.on_start(info);
   const std::int64_t partitions = protocol_ == Protocol::offsets ? broker.values.integer("partitions") : 1;
   for (std::int32_t partition = 0; partition < partitions; ++partition) partitions_[partition].set({}, {});
   for (const GroupSpec& group : system.groups()) {
@@ -108,6 +109,15 @@ TopicModel::Reader* TopicModel::reader_of(NodeId node) {
   return found == reader_by_node_.end() ? nullptr : &readers_[found->second];
 }
 
+const pubsub::TopicLogs::Log& TopicModel::log_of(std::int32_t partition) {
+  return logs_.log(broker_.nodes.front(), partition * slot_.count + slot_.index);
+}
+
+std::optional<LogPlace> TopicModel::place_of(std::int64_t operation) {
+  const auto& copies = logs_.message_of(broker_.nodes.front(), operation).copies;
+  return copies.empty() ? std::nullopt : std::optional(LogPlace{0, copies.back().offset});
+}
+
 std::optional<LogPlace> TopicModel::own_place(LogPlace place) const {
   const auto [partition, offset] = place;
   if (partition < 0 || partition > LogPlace::kPartitionsMax || offset < 0 || !slot_.has(partition)) return std::nullopt;
@@ -116,10 +126,8 @@ std::optional<LogPlace> TopicModel::own_place(LogPlace place) const {
 
 bool TopicModel::follow(const Record& record) {
   if (record.node == kNoNode) return false;
-  if (record.kind == RecordKind::invoked) {
-    const auto invoked = record.as<records::Invoked>();
-    keys_[invoked.operation] = invoked.key;
-  }
+  if (record.kind == RecordKind::invoked || contains(broker_, record.node))
+    if (logs_.on_record(record) != nullptr && record.kind == RecordKind::restarted) update_extent(0, record.id);
   // What survives a crash is unknown.
   if (record.kind == RecordKind::restarted) stranded_[record.node].set(record.id, 0);
   if (record.kind == RecordKind::crashed) in_progress_.erase(record.node);
@@ -148,57 +156,56 @@ bool TopicModel::follow_event(const Record& record) {
     if (actor == nullptr && !contains(broker_, record.peer)) recorded_.add(record, record.peer);
   }
   if (actor != nullptr) return follow_reader(record, *actor);
-  if (leaders_.is_outdated(record)) {
-    if (const auto stored = pubsub::kMessageStored.in(record); stored && slot_.has(stored->place.partition))
-      ++stranded_[record.node].change(record.id);
-    return false;
-  }
-  if (follow_log(record) || follow_replicas(record)) return true;
+  if (follow_log(record)) return true;
   Reader* reader = reader_of(record.peer);
   return reader != nullptr && follow_broker(record, *reader);
 }
 
 bool TopicModel::follow_log(const Record& record) {
-  if (const auto received = pubsub::kMessageReceived.in(record)) received_ = received;
-  if (const auto stored = pubsub::kMessageStored.in(record)) {
-    const auto received = std::exchange(received_, std::nullopt);
-    const std::optional<LogPlace> place = own_place(stored->place);
-    if (!place) return false;
-    partitions_[place->partition].change(record.id).end = place->offset + 1;
-    published_.set(record.id, stored->operation);
-    stored_.insert(place->number());
-    places_by_key_[received ? received->key : keys_[stored->operation]].push_back(place->number());
-    if (received && !message_ids_.insert(received->message_id).second) duplicates_.insert(place->number());
-    if (protocol_ == Protocol::sessions) place_by_operation_[stored->operation] = *place;
-    return true;
-  }
-  const auto deleted = pubsub::kMessagesDeleted.in(record);
-  const auto place = deleted ? own_place({deleted->partition, deleted->log_start}) : std::nullopt;
-  if (place) partitions_[place->partition].change(record.id).begin = place->offset;
-  return place.has_value();
-}
-
-bool TopicModel::follow_replicas(const Record& record) {
-  if (const auto committed = pubsub::kCommittedTo.in(record))
-    if (const auto place = own_place({committed->partition, 0}))
-      partitions_[place->partition].change(record.id).watermark = committed->high_watermark;
-  const auto led = pubsub::kPartitionLed.in(record);
-  const auto changed = pubsub::kInSyncChanged.in(record);
-  const auto place = led || changed ? own_place({led ? led->partition : changed->partition, 0}) : std::nullopt;
+  using namespace pubsub;
+  const auto stored = kMessageStored.in(record);
+  const auto led = kPartitionLed.in(record);
+  const auto changed = kInSyncChanged.in(record);
+  if (!stored && !led && !changed && !kMessagesDeleted.is(record) && !kCommittedTo.is(record)) return false;
+  const auto place = own_place(stored ? stored->place : LogPlace{record.as<OfPartition>().partition, 0});
   if (!place) return false;
-  Extent& extent = partitions_[place->partition].change(record.id);
-  if (led) {
-    if (led->log_end < extent.end) lacked_[record.node].change(record.id) += extent.end - led->log_end;
-    if (led->log_end < extent.end && extent.leader != record.node)
-      stranded_[extent.leader].change(record.id) += extent.end - led->log_end;
-    extent.end = led->log_end;
-    extent.leader = record.node;
-    extent.elected = record.time;
-  } else {
+  if ((stored || led) && log_of(place->partition).leader.has_replaced(record.node)) {
+    if (stored) ++stranded_[record.node].change(record.id);
+    return false;
+  }
+  const Extent before = partitions_[place->partition].latest();
+  Extent& extent = update_extent(place->partition, record.id);
+  if (stored) add_message(*place, record.id);
+  if (led) extent.elected = record.time;
+  if (const std::int64_t lacked = before.end - extent.end; led && lacked > 0) {
+    lacked_[record.node].change(record.id) += lacked;
+    if (before.leader != record.node) stranded_[before.leader].change(record.id) += lacked;
+  }
+  if (changed) {
     extent.in_sync = changed->replicas;
     extent.in_sync_since = record.time;
   }
-  return true;
+  // The watermark follows each message closely, and is not worth a picture of its own.
+  return !kCommittedTo.is(record);
+}
+
+TopicModel::Extent& TopicModel::update_extent(std::int32_t partition, RecordId event) {
+  const pubsub::TopicLogs::Log& log = log_of(partition);
+  Extent& extent = partitions_[partition].change(event);
+  extent.begin = log.deleted_to;
+  // An unclean election can bring back entries that the previous leader lacked.
+  extent.end = std::max(log.end(), log.leader.log_end);
+  extent.leader = log.leader.node;
+  if (protocol_ == Protocol::offsets) extent.watermark = log.committed_to;
+  return extent;
+}
+
+void TopicModel::add_message(LogPlace place, RecordId event) {
+  const pubsub::TopicLogs::Message* message = log_of(place.partition).at(place.offset).message;
+  published_.set(event, message->operation);
+  std::vector<StoredCopy>& copies = copies_by_key_[message->key];
+  copies.push_back(
+      {place, message, message->copies.size() > 1 && std::ranges::count(copies, message, &StoredCopy::message) > 0});
 }
 
 void TopicModel::lease(Reader& reader, std::int64_t offset, NodeId holder, RecordId event) {
@@ -239,10 +246,10 @@ bool TopicModel::follow_broker(const Record& record, Reader& reader) {
       if (client == connected->client) settle(reader, LogPlace::of(place), Fate::skipped, record.id);
   } else if (is(pubsub::kQueued) || is(pubsub::kNotQueued)) {
     const auto queued = record.as<pubsub::SessionMessage>();
-    const auto message = place_by_operation_.find(queued.operation);
-    if (message == place_by_operation_.end()) return true;
-    if (is(pubsub::kNotQueued)) settle(reader, message->second, Fate::skipped, record.id);
-    if (is(pubsub::kQueued) && reader.session.emplace(message->second.number(), queued.subscriber).second)
+    const std::optional<LogPlace> place = place_of(queued.operation);
+    if (!place) return true;
+    if (is(pubsub::kNotQueued)) settle(reader, *place, Fate::skipped, record.id);
+    if (is(pubsub::kQueued) && reader.session.emplace(place->number(), queued.subscriber).second)
       ++reader.queued.change(record.id);
   }
   return true;
@@ -254,10 +261,9 @@ bool TopicModel::follow_reader(const Record& record, Reader& reader) {
   if (!subscriptions_[reader.subscription].is_counted()) return follow_by_key(record, reader);
   if (protocol_ == Protocol::sessions) {
     const auto begun = consuming::kMessageBegun.in(record);
-    const auto message = begun ? place_by_operation_.find(begun->operation) : place_by_operation_.end();
-    if (message == place_by_operation_.end()) return false;
-    settle(reader, message->second, Fate::processed, record.id);
-    return true;
+    const std::optional<LogPlace> place = begun ? place_of(begun->operation) : std::nullopt;
+    if (place) settle(reader, *place, Fate::processed, record.id);
+    return place.has_value();
   }
   if (is(pubsub::kPartitionTaken) || is(pubsub::kOffsetOutOfRange)) {
     const auto taken = pubsub::kPartitionTaken.in(record);
@@ -339,16 +345,16 @@ bool TopicModel::follow_by_key(const Record& record, Reader& reader) {
                            : is_shown                     ? cqrs::kSuperseded.of(record).key
                            : is(consuming::kDeadLettered) ? consuming::kDeadLettered.of(record).subject
                                                           : consuming::kMessageDone.of(record).key;
-  const auto places = places_by_key_.find(key);
-  if (places == places_by_key_.end()) return false;
+  const std::vector<StoredCopy>& copies = copies_by_key_[key];
+  if (copies.empty()) return false;
   auto& [read, version] = progress_by_key_[{&reader, key}];
   // A view that ignores duplicates records nothing for them.
   if (projected && projected->version > version) {
     version = projected->version;
-    while (read + 1 < places->second.size() && duplicates_.contains(places->second[read])) ++read;
+    while (read + 1 < copies.size() && copies[read].is_duplicate) ++read;
   }
-  if (read == places->second.size()) return false;
-  settle(reader, LogPlace::of(places->second[read++]), Fate::processed, record.id);
+  if (read == copies.size()) return false;
+  settle(reader, copies[read++].place, Fate::processed, record.id);
   return true;
 }
 
@@ -357,10 +363,11 @@ void TopicModel::move_to(Reader& reader, LogPlace place, RecordId event) {
   const std::int32_t partition = place.partition;
   const Position before = reader.positions[partition].latest();
   if (before.has_started && before.next == place.offset) return;
-  const std::int64_t end = std::min(place.offset, partitions_[partition].latest().end);
+  const pubsub::TopicLogs::Log& log = log_of(partition);
+  const std::int64_t end = std::min(place.offset, log.end());
   for (std::int64_t offset = before.next; before.has_started && offset < end; ++offset) {
     const std::int64_t passed = LogPlace{partition, offset}.number();
-    if (!stored_.contains(passed) || reader.fates[passed].latest() != Fate::pending) continue;
+    if (log.at(offset).message == nullptr || reader.fates[passed].latest() != Fate::pending) continue;
     if (unfinished_[{&reader, partition}].contains(passed)) continue;
     reader.fates[passed].set(event, Fate::skipped);
     reader.skipped.add(event);

@@ -1,5 +1,6 @@
 // The partitions of one topic, and how far each subscription has processed them, at any event. Kafka consumers have an
 // offset. For Cloud Pub/Sub it is the oldest unacknowledged message, and for MQTT the one after the last received.
+// The messages, logs and leaders come from TopicLogs.
 #pragma once
 
 #include <deque>
@@ -95,8 +96,9 @@ class TopicModel {
 
  private:
   bool follow_event(const Record& record);
-  bool follow_replicas(const Record& record);
   bool follow_log(const Record& record);
+  void add_message(LogPlace place, RecordId event);
+  Extent& update_extent(std::int32_t partition, RecordId event);
   bool follow_broker(const Record& record, Reader& reader);
   bool follow_reader(const Record& record, Reader& reader);
   bool follow_by_key(const Record& record, Reader& reader);
@@ -106,6 +108,9 @@ class TopicModel {
   void count_unfinished(Reader& reader, std::int32_t partition, RecordId event);
   void move_to(Reader& reader, LogPlace place, RecordId event);
   Reader* reader_of(NodeId node);
+  const pubsub::TopicLogs::Log& log_of(std::int32_t partition);
+  // Of an MQTT broker's latest message of the operation; nothing if it has stored none.
+  std::optional<LogPlace> place_of(std::int64_t operation);
   // From the broker's numbering of partitions, which covers all its topics; nothing for another topic.
   std::optional<LogPlace> own_place(LogPlace place) const;
 
@@ -113,7 +118,7 @@ class TopicModel {
   const std::string topic_;
   const Protocol protocol_;
   const TopicSlot slot_;
-  pubsub::PartitionLeaders leaders_;
+  pubsub::TopicLogs logs_;
   std::map<std::int32_t, Timeline<Extent>> partitions_;
   std::vector<Reader> readers_;
   std::map<NodeId, std::size_t> reader_by_node_;
@@ -125,20 +130,20 @@ class TopicModel {
   const Duration search_interval_;
   Instant searched_;  // for lost messages
 
-  std::set<std::int64_t> stored_;                    // places of messages; transaction markers have offsets too
-  std::optional<pubsub::MessageReceived> received_;  // the message that is stored next
-  std::unordered_map<std::int64_t, LogPlace> place_by_operation_;  // of MQTT
-  std::unordered_map<std::int64_t, std::vector<std::int64_t>> places_by_key_;
-  std::set<std::int64_t> message_ids_, duplicates_;  // the latter are places
+  struct StoredCopy {
+    LogPlace place;
+    const pubsub::TopicLogs::Message* message = nullptr;
+    bool is_duplicate = false;  // an earlier copy of the key has the same message
+  };
+  std::unordered_map<std::int64_t, std::vector<StoredCopy>> copies_by_key_;
   struct KeyProgress {
-    std::size_t read = 0;      // of the key's places
+    std::size_t read = 0;      // of the key's copies; at most their number
     std::int64_t version = 0;  // the highest that a view has applied
   };
   std::map<std::pair<const Reader*, std::int64_t>, KeyProgress> progress_by_key_;
   std::map<NodeId, LogPlace> in_progress_;  // the place that a Kafka consumer works on
   // By partition. A consumer that publishes begins further messages while it waits for acknowledgements.
   std::map<std::pair<const Reader*, std::int32_t>, std::set<std::int64_t>> unfinished_;
-  std::unordered_map<std::int64_t, std::int64_t> keys_;              // by operation
   std::map<std::pair<const Reader*, std::int64_t>, NodeId> leases_;  // by offset
 };
 
