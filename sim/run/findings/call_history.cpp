@@ -56,22 +56,15 @@ Trigger CallHistory::holder_at(NodeId node, Instant time) const {
   return period != nullptr ? period->holder : nullptr;
 }
 
-void CallHistory::on_health(NodeId caller, NodeId host, bool is_healthy) {
-  if (is_healthy)
-    unhealthy_[caller].erase(host);
-  else
-    unhealthy_[caller].insert(host);
-}
-
 void CallHistory::on_breaker_closed(NodeId caller, NodeId callee) {
   Route& route = routes_[{caller, system_.group_of(callee)}];
   route.failure.reset();
   route.rejecting = Instant::max();
 }
 
-void CallHistory::on_crash(NodeId node, Instant time) {
-  on_queue(node, nullptr, 0, time);
-  unhealthy_.erase(node);
+void CallHistory::on_crash(const Record& crash) {
+  on_queue(crash.node, nullptr, 0, crash.time);
+  endpoints_.follow(crash);
 }
 
 void CallHistory::on_failure(const Span& attempt, const Evidence& cause) {
@@ -137,9 +130,8 @@ bool CallHistory::has_background_errors(NodeId node, Instant time) const {
 }
 
 bool CallHistory::has_removed_all(NodeId caller, Instant time) const {
-  const auto known = unhealthy_.find(caller);
-  if (known == unhealthy_.end() || known->second.empty()) return false;
-  const std::set<NodeId>& hosts = known->second;
+  const std::set<NodeId>& hosts = endpoints_.hosts(caller, calls::EndpointHistory::State::unhealthy);
+  if (hosts.empty()) return false;
   const GroupSpec* target = system_.group_of(*hosts.begin());
   const InstanceLog::Group* supervised = instances_.group(target);
   return supervised != nullptr ? std::ssize(hosts) >= supervised->ready.at(time) : hosts.size() == target->nodes.size();

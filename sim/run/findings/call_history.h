@@ -2,11 +2,11 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <span>
 #include <vector>
 
 #include "base/core/span.h"
+#include "parts/calls/endpoint_history.h"
 #include "run/findings/changes.h"
 #include "run/findings/evidence.h"
 #include "run/findings/instances.h"
@@ -23,9 +23,10 @@ class CallHistory {
   // These follow the run in the order of its times.
   void on_faults_changed(Instant time);
   void on_queue(NodeId node, const Clue* clue, std::int64_t length, Instant time);
-  void on_health(NodeId caller, NodeId host, bool is_healthy);
+  // Of a health check, or of the removal of an endpoint.
+  void on_health(const Record& event) { endpoints_.follow(event); }
   void on_breaker_closed(NodeId caller, NodeId callee);
-  void on_crash(NodeId node, Instant time);
+  void on_crash(const Record& crash);
   void on_failure(const Span& attempt, const Evidence& cause);
   void on_blocked(const Span& attempt);
 
@@ -83,7 +84,7 @@ class CallHistory {
   std::vector<std::unique_ptr<NodeQueue>> queues_;  // by node
   Changes<std::vector<const Strike*>> obstacles_;
   std::size_t strikes_seen_ = 0;
-  std::map<NodeId, std::set<NodeId>> unhealthy_;  // by caller: the hosts that fail its health checks
+  calls::EndpointHistory endpoints_;
   std::map<std::pair<NodeId, const GroupSpec*>, Route> routes_;
 };
 

@@ -146,7 +146,7 @@ void Signals::follow_held_message(const Record& delivered) {
 
 void Signals::follow_stop(const Record& record) {
   faults_.stop(record.node, record.time, record.kind == RecordKind::paused);
-  if (record.kind == RecordKind::crashed) history_.on_crash(record.node, record.time);
+  if (record.kind == RecordKind::crashed) history_.on_crash(record);
   const GroupSpec& group = *system_.group_of(record.node);
   if (replication_of(*group.kind) != StoreRole::Replication::consensus) return;
   const std::int64_t size = std::ssize(group.nodes);
@@ -183,8 +183,7 @@ void Signals::follow_event(const Record& record, const RecordBatch& batch) {
     return;
   }
   if (name == kCheckFailed.id()) follow_failed_check(record, batch);
-  if (name == kCheckPassed.id() || calls::is_endpoint_removal(record))
-    history_.on_health(record.node, record.peer, true);
+  if (name == kCheckPassed.id() || calls::is_endpoint_removal(record)) history_.on_health(record);
   if (name == calls::kBreakerClosed.id()) history_.on_breaker_closed(record.node, record.peer);
   if (const auto degraded = calls::kPartAnswered.in(record))
     if (OpenRequest* request = requests_.find(static_cast<std::uint64_t>(degraded->operation)))
@@ -194,7 +193,7 @@ void Signals::follow_event(const Record& record, const RecordBatch& batch) {
 
 // A server that is frozen or cut off fails any HTTP check, however busy it is.
 void Signals::follow_failed_check(const Record& record, const RecordBatch& batch) {
-  history_.on_health(record.node, record.peer, false);
+  history_.on_health(record);
   const auto cuts_it_off = [&](const Strike* strike) {
     return strike->verb->impact == FaultImpact::cuts && strike->separates(record.node, record.peer);
   };

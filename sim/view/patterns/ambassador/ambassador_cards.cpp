@@ -7,8 +7,8 @@
 #include "patterns/ambassador/connection_events.h"
 #include "run/run_file/instances.h"
 #include "view/claim/claim.h"
-#include "view/patterns/ambassador/endpoint_history.h"
 #include "view/patterns/ambassador/proxy_requests.h"
+#include "view/patterns/ambassador/proxy_spans.h"
 #include "view/patterns/call_cards.h"
 #include "view/patterns/recording_groups.h"
 #include "view/patterns/replicas/record_index.h"
@@ -223,7 +223,7 @@ class AmbassadorCards final : public Contributor {
 
   const RunInput input_;
   const std::string claimed_;
-  view::EndpointHistory endpoints_;
+  view::ProxySpans endpoints_;
   view::ProxyRequests requests_;
   picture::RecordFeed log_feed_;
   std::map<std::string, picture::RecordIndex> logs_;  // by proxy group, filed under each endpoint

@@ -7,8 +7,8 @@
 
 #include "run/run_file/instances.h"
 #include "view/cards/phrases.h"
-#include "view/patterns/ambassador/endpoint_history.h"
 #include "view/patterns/ambassador/proxy_requests.h"
+#include "view/patterns/ambassador/proxy_spans.h"
 #include "view/patterns/diagrams/recorded_diagram.h"
 
 namespace orrery::picture::diagrams {
@@ -51,7 +51,7 @@ class AmbassadorDiagram final : public RecordedDiagram {
   NodeId first_caller_ = kNoNode;
   std::vector<NodeId> callers_;
   view::ProxyRequests requests_;
-  view::EndpointHistory exclusions_;
+  view::ProxySpans exclusions_;
   Timeline<std::size_t> shown_, ended_;  // indexes of requests
   Instant shown_since_;
   Tally accepted_, succeeded_, failed_, attempts_, retries_, hedges_;

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "parts/calls/ambassador_events.h"
-#include "view/patterns/ambassador/endpoint_history.h"
 #include "view/patterns/ambassador/proxy_requests.h"
+#include "view/patterns/ambassador/proxy_spans.h"
 #include "view/patterns/panels/lane_parts.h"
 #include "view/patterns/panels/panel_kinds.h"
 #include "view/patterns/recording_groups.h"
@@ -255,7 +255,7 @@ class AmbassadorPanel final : public PanelSource {
 
   const run_file::RunFile& file_;
   view::ProxyRequests requests_;
-  view::EndpointHistory endpoints_;
+  view::ProxySpans endpoints_;
   std::vector<NodeId> hosts_;
   std::vector<view::ProxySpan> outages_;
   Duration bucket_;

@@ -7,10 +7,12 @@
 #include <tuple>
 #include <vector>
 
+#include "parts/calls/endpoint_history.h"
 #include "view/record_feed.h"
 
 namespace orrery::view {
 
+// The states of calls::EndpointHistory, in its order, and one more.
 enum class ProxyState : std::uint8_t { ejected, removed, unhealthy, panic, certificateExpired };
 
 struct ProxySpan {
@@ -27,9 +29,9 @@ struct ProxySpan {
 };
 
 // Refers to the file, which must outlive it.
-class EndpointHistory {
+class ProxySpans {
  public:
-  explicit EndpointHistory(const run_file::RunFile& file);
+  explicit ProxySpans(const run_file::RunFile& file);
 
   void refresh();
   // Both are ordered by state, host and caller.
@@ -38,8 +40,10 @@ class EndpointHistory {
 
  private:
   void follow(const Record& record);
+  void set(ProxyState state, NodeId host, bool holds, const Record& record);
 
   picture::RecordFeed feed_;
+  calls::EndpointHistory history_;
   std::map<std::tuple<ProxyState, NodeId, NodeId>, std::vector<ProxySpan>> spans_;
 };
 
