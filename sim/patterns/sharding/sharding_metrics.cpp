@@ -5,12 +5,11 @@
 #include <utility>
 #include <vector>
 
-#include "parts/data/shard_map.h"
 #include "parts/kit/measure_events.h"
 #include "parts/kit/node_kind.h"
 #include "parts/kit/window_state.h"
 #include "parts/sharding/sharding_events.h"
-#include "patterns/sharding/recovered_range.h"
+#include "patterns/sharding/placement_history.h"
 
 namespace orrery {
 
@@ -169,29 +168,31 @@ class MovedMeasure final : public EventMeasure {
   bool reads_event(NameId) const override { return true; }
   void on_event(const Record& event) override {
     if (event.time >= window().end) return;
-    learn_recovered(map_, event);
-    if (const auto placed = kPlaced.in(event)) learn_placement(map_, *placed);
+    if (kPlaced.is(event) || kRangeRecovered.is(event)) placements_[event.node].follow(event);
     const auto began = kReshardingBegan.in(event);
     if (!began) return;
     to_move_.add(event.time, began->chunks_to_move);
     pieces_.add(event.time, began->chunks);
   }
 
+  // Of several directories, the highest.
   std::optional<double> shard_imbalance() const {
-    if (!has_begun(window(), end())) return std::nullopt;
-    std::map<NodeId, std::int64_t> held;
-    std::int64_t sum = 0, most = 0;
-    for (const ShardMap::Entry& entry : map_.entries()) {
-      if (entry.owner == kNoNode) continue;
-      const std::int64_t length = entry.range.to - entry.range.from;
-      sum += length;
-      most = std::max(most, held[entry.owner] += length);
+    std::optional<double> highest;
+    if (!has_begun(window(), end())) return highest;
+    for (const auto& [directory, placement] : placements_) {
+      double sum = 0, most = 0, shards = 0;
+      for (const auto& [shard, positions] : placement.held()) {
+        sum += static_cast<double>(positions);
+        most = std::max(most, static_cast<double>(positions));
+        shards += positions > 0 ? 1 : 0;
+      }
+      highest = std::max(highest, quotient_of(most * shards, sum));
     }
-    return quotient_of(static_cast<double>(most) * static_cast<double>(held.size()), static_cast<double>(sum));
+    return highest;
   }
 
   Count to_move_{window()}, pieces_{window()};
-  ShardMap map_{ShardMap::kEnd};
+  std::map<NodeId, PlacementHistory> placements_;  // by directory
 };
 
 bool is_kind(const NodeKind& kind, std::string_view name) { return kind.name == name; }

@@ -4,7 +4,6 @@
 #include <tuple>
 
 #include "parts/sharding/sharding_events.h"
-#include "patterns/sharding/recovered_range.h"
 #include "view/ribbon.h"
 
 namespace orrery::view {
@@ -51,8 +50,7 @@ void KeySpace::followPlacement(const Record& record) {
   if (group != store_) return;
   const auto placement = record.as<sharding::RangePlacement>();
   const KeyStay stay{record.time, Instant::max(), placement.owner, record.id};
-  const std::vector<KeyStay>& owned = stripOf(placement.start).owned;
-  if (sharding::is_placement(record, owned.empty() ? kNoNode : owned.back().shard))
+  if (history_.follow(record))
     own(record);
   else if (record.name == sharding::kRangeRecovered.id())
     return;
@@ -66,19 +64,16 @@ void KeySpace::followPlacement(const Record& record) {
 void KeySpace::own(const Record& record) {
   const auto placement = record.as<sharding::RangePlacement>();
   end_ = std::max(end_, placement.end);
-  const auto change = [&](NodeId shard, std::int64_t by) {
-    std::map<Instant, std::int64_t>& held = held_[shard];
-    const std::int64_t before = held.empty() ? 0 : held.rbegin()->second;
-    held[record.time] = before + by;
+  const auto count = [&](NodeId shard) {
+    if (shard != kNoNode) held_[shard][record.time] = history_.held().at(shard);
   };
+  count(placement.owner);
   forEachIn({placement.start, placement.end}, [&](KeyStrip& strip) {
-    const std::int64_t length = strip.range.to - strip.range.from;
     if (!strip.owned.empty()) {
       endStay(strip.owned.back(), record);
-      change(strip.owned.back().shard, -length);
+      count(strip.owned.back().shard);
     }
     strip.owned.push_back({record.time, Instant::max(), placement.owner, record.id});
-    change(placement.owner, length);
   });
 }
 

@@ -8,7 +8,7 @@
 #include <set>
 #include <vector>
 
-#include "parts/data/shard_map.h"
+#include "patterns/sharding/placement_history.h"
 #include "view/record_feed.h"
 
 namespace orrery::view {
@@ -79,6 +79,7 @@ class KeySpace {
   const run_file::RunFile& file_;
   picture::RecordFeed feed_;
   std::string store_;
+  sharding::PlacementHistory history_;
   Order order_ = Order::placement;
   std::int64_t end_ = 0;
   std::map<std::int64_t, KeyStrip> cells_;  // by their first position
