@@ -24,7 +24,7 @@ void write_git(const ExportedRun& run, const TextOutput& out) {
     for (const Commit& recorded : log) {
       const StoredEvent event = recorded.event();
       const EventDomain& domain = *find_event_domain(event.what.id());
-      const std::string state = domain.state_text(entities.apply(recorded));
+      const std::string state = entities.apply(recorded).text();
       if (recorded.made < run.first) continue;
       const std::string writer(run.file.node_name(recorded.writer));
       const std::string message =

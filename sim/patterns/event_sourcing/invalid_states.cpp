@@ -17,12 +17,10 @@ bool InvalidStates::follow(const Record& record, const RecentRecords& /*recent*/
   const auto found = stores_.find(record.node);
   if (found == stores_.end() || found->second.narrated.size() == kMostNarrated) return false;
   Store& store = found->second;
-  const CommitHistory::Update update = history_.follow(record);
-  if (update.kind == CommitHistory::Update::recovered) store.aggregates = FoldedLog(history_.log(record.node));
-  if (update.kind != CommitHistory::Update::appended) return false;
+  const std::string fault = store.aggregates.fault_after(history_, history_.follow(record), record.node);
+  if (fault.empty()) return false;
   const Commit& commit = history_.commits().back();
-  const std::string fault = store.aggregates.fault_after(commit);
-  if (fault.empty() || !store.narrated.insert(commit.entity).second) return false;
+  if (!store.narrated.insert(commit.entity).second) return false;
   pending_ = {record.time, record.node,
               fmt::format("stores an event that makes {} {} invalid: after version {} ({} {}) it {}",
                           find_event_domain(commit.name)->entity, commit.entity, commit.version,

@@ -80,11 +80,11 @@ void FaithfulSnapshots::fold(const StoredEvent& event) {
 }
 
 void ValidAggregates::on_store(const Record& record, CommitHistory::Update update) {
-  if (update.kind == CommitHistory::Update::recovered) entities_ = FoldedLog(history().log(record.node));
+  const std::string fault = entities_.fault_after(history(), update, record.node);
   if (update.kind != CommitHistory::Update::appended) return;
   const Commit& commit = history().commits().back();
   if (find_event_domain(commit.name)->fault != nullptr) exercise();
-  if (const std::string fault = entities_.fault_after(commit); !fault.empty())
+  if (!fault.empty())
     violate(record, fmt::format("after version {} ({}, log position {}), stream {} {}", commit.version,
                                 commit.event().what.text(), commit.position, commit.entity, fault));
 }

@@ -125,7 +125,7 @@ void LogModel::derive(Commit commit) {
   const auto what = std::ranges::find(domain->operations, command->second.first, &Name::id);
   if (what == domain->operations.end()) return;
   const Aggregate::Decision decision =
-      aggregate_of(*domain, commit.entity)
+      aggregates_.entity(*domain, commit.entity)
           .decide({.what = *what, .key = commit.entity, .value = command->second.second}, {}, {});
   commit.form = Commit::Form::event;
   for (const StoredEvent& event : decision.events) {
@@ -143,10 +143,8 @@ void LogModel::append(Commit commit) {
 }
 
 void LogModel::fold(const Commit& commit, RecordId event) {
-  Aggregate& aggregate = aggregate_of(*find_event_domain(commit.name), commit.entity);
-  aggregate.evolve(commit.event());
   eras_.back().log.push_back(commit);
-  eras_.back().states.push_back(aggregate.read(commit.entity));
+  eras_.back().states.push_back(aggregates_.apply(commit));
   sagas_.add(commit);
   unfinished_.set(event, sagas_.totals());
 }
@@ -155,7 +153,7 @@ void LogModel::cut_to(std::int64_t length, RecordId since) {
   if (length >= std::ssize(eras_.back().log)) return;
   const std::vector<Commit> kept(eras_.back().log.begin(), eras_.back().log.begin() + length);
   eras_.push_back({since});
-  aggregates_.clear();
+  aggregates_ = {};
   sagas_ = {};
   unfinished_.set(since, {});
   for (const Commit& commit : kept) fold(commit, since);
@@ -171,10 +169,6 @@ void LogModel::find_duplicates(std::uint32_t first_commit, RecordId event) {
   }
 }
 
-Aggregate& LogModel::aggregate_of(const EventDomain& domain, std::int64_t key) {
-  return aggregates_.try_emplace(key, domain, domain.schemas).first->second;
-}
-
 const LogModel::Era& LogModel::era_at(RecordId now) const {
   return *std::prev(std::ranges::upper_bound(eras_, now, {}, &Era::since));
 }
@@ -185,9 +179,8 @@ std::span<const Commit> LogModel::log(RecordId now) const {
 }
 
 LogModel::State LogModel::state_after(const Commit& commit, RecordId now) const {
-  const EventDomain& domain = *find_event_domain(commit.name);
-  const Result& state = era_at(now).states.at(static_cast<std::size_t>(commit.position));
-  return {domain.state_text(state), domain.fault != nullptr && !domain.fault(state).empty()};
+  const FoldedLog::State& state = era_at(now).states.at(static_cast<std::size_t>(commit.position));
+  return {state.text(), !state.fault().empty()};
 }
 
 bool LogModel::resumed_before(const Commit& commit) const {

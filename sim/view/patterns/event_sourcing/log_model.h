@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "parts/data/commit_history.h"
-#include "parts/events/aggregate.h"
 #include "parts/kit/system_graph.h"
+#include "patterns/event_sourcing/folded_log.h"
 #include "patterns/event_sourcing/log_progress.h"
 #include "view/patterns/diagrams/timeline.h"
 #include "view/patterns/replicas/record_index.h"
@@ -78,7 +78,7 @@ class LogModel {
   struct Era {
     RecordId since{};
     std::vector<Commit> log = {};
-    std::vector<Result> states = {};
+    std::vector<FoldedLog::State> states = {};
   };
 
   const Era& era_at(RecordId now) const;
@@ -89,14 +89,13 @@ class LogModel {
   void fold(const Commit& commit, RecordId event);
   void cut_to(std::int64_t length, RecordId since);
   void find_duplicates(std::uint32_t first_commit, RecordId event);
-  Aggregate& aggregate_of(const EventDomain& domain, std::int64_t key);
 
   const GroupSpec& store_;
   SystemGraph::Groups writers_;
   std::vector<Subscription> subscriptions_;
   CommitHistory history_;
   std::vector<Era> eras_;
-  std::map<std::int64_t, Aggregate> aggregates_;
+  FoldedLog aggregates_;
   event_sourcing::OpenSagas sagas_;
   Timeline<Unfinished> unfinished_;
   Timeline<std::int64_t> longest_replay_;
