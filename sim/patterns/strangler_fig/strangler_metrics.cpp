@@ -2,6 +2,7 @@
 
 #include "parts/kit/node_kind.h"
 #include "parts/metrics/request_events.h"
+#include "patterns/strangler_fig/route_counts.h"
 #include "patterns/strangler_fig/strangler_events.h"
 
 namespace orrery::strangler {
@@ -94,9 +95,10 @@ class RoutesMeasure final : public RequestEventMeasure {
  public:
   using RequestEventMeasure::RequestEventMeasure;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    if (metric == "new_share") return quotient_of(new_.total(), new_.total() + old_.total());
-    if (metric == "answers_differ") return quotient_of(differed_.total(), compared_.total());
-    if (metric == "answer_noise") return quotient_of(noisy_.total(), controls_.total());
+    const RouteCounts& counts = counts_.summary();
+    if (metric == "new_share") return quotient_of(counts.to_new, counts.requests());
+    if (metric == "answers_differ") return quotient_of(counts.differed, counts.compared);
+    if (metric == "answer_noise") return quotient_of(counts.noisy, counts.controls);
     return EventMeasure::figure(metric, statistic);
   }
 
@@ -111,20 +113,9 @@ class RoutesMeasure final : public RequestEventMeasure {
   bool is_ending(const Record& event) const override {
     return CountedEvents(kCompared, kNoiseCompared, kWronglyAnswered, kHalfWritten).contains(event.name);
   }
-  void on_event(const Record& event) override {
-    if (event.name == kToNew.id()) new_.add(event.time);
-    if (event.name == kToOld.id()) old_.add(event.time);
-    if (const auto answers = kCompared.in(event)) {
-      compared_.add(event.time);
-      differed_.add(event.time, answers->is_different ? 1 : 0);
-    }
-    if (const auto controls = kNoiseCompared.in(event)) {
-      controls_.add(event.time);
-      noisy_.add(event.time, controls->is_different ? 1 : 0);
-    }
-  }
+  void on_event(const Record& event) override { counts_.add(event.time, event); }
 
-  Count new_{window()}, old_{window()}, compared_{window()}, differed_{window()}, controls_{window()}, noisy_{window()};
+  Windowed<RouteCounts, Record> counts_{window()};
 };
 
 }  // namespace

@@ -46,7 +46,7 @@ struct RouteView {
   // A percentage of very few requests would mislead, so the configured share is shown then.
   bool has_few_calls() const { return stage() == Stage::canary && recent.requests() < kFewCalls; }
   double new_share() const {
-    return has_few_calls() ? static_cast<double>(piece.step.share) / strangler::kAll : recent.newShare();
+    return has_few_calls() ? static_cast<double>(piece.step.share) / strangler::kAll : recent.new_share();
   }
   std::string share_text(double share) const {
     return has_few_calls() ? fmt::format("{:g}% of users", 100 * share) : phrase::percent(share);
@@ -168,7 +168,7 @@ class FacadeCards {
     Part rows{Part::Type::rows};
     for (const RouteView& route : routes) {
       Item& row = rows.items.emplace_back(route.row());
-      const bool has_left = route.stage() >= Stage::primary && route.recent.toOld == 0;
+      const bool has_left = route.stage() >= Stage::primary && route.recent.to_old == 0;
       const bool is_idle = route.recent.requests() == 0 && !route.has_few_calls();
       row.share = is_idle ? 0 : 1 - route.new_share();
       row.colour = {row.share == 0 ? Ink::quiet : Ink::in_charge};
@@ -362,7 +362,7 @@ class FacadeCards {
   std::string progress_of(const RouteView& route, std::int64_t alike) const {
     const std::string& name = route.lane.name;
     const std::string subject = alike > 1 ? fmt::format("{} routes are", alike) : fmt::format("/{} is", name);
-    if (route.piece.isRollback && route.total.toNew == 0 && route.total.differed > 0)
+    if (route.piece.isRollback && route.total.to_new == 0 && route.total.differed > 0)
       return fmt::format("{} rolled back before any user reached it: {} of its shadow responses differed", subject,
                          route.total.differed);
     if (route.piece.isRollback)

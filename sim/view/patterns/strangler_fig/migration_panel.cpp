@@ -170,7 +170,7 @@ class MigrationPanel final : public PanelSource {
                            (all > 0 || route.between(end - silence, end).requests() > 0);
       if (all < view::RouteHistory::kEnough && goes_on) continue;
       const double hurt = std::min(1.0, rate(sum.wrong + sum.failed, all));
-      shares.push_back({0, 0, columns[first].from, columns[n].to, {hurt, std::max(0.0, rate(sum.toNew, all) - hurt)}});
+      shares.push_back({0, 0, columns[first].from, columns[n].to, {hurt, std::max(0.0, rate(sum.to_new, all) - hurt)}});
       first = n + 1;
     }
     add_stack(lane, shares, std::array{Colour{Ink::refusing}, Colour{Ink::serving}}, band, 1);
@@ -238,10 +238,10 @@ class MigrationPanel final : public PanelSource {
                          percent(rate(sum.noisy, sum.controls)));
     }
     const view::RouteCounts sum = recent_counts(route, time);
-    const std::uint32_t all = sum.toOld + sum.toNew, hurt = sum.wrong + sum.failed;
+    const std::uint32_t all = sum.to_old + sum.to_new, hurt = sum.wrong + sum.failed;
     if (all == 0) return "no requests";
-    if (stage != Stage::canary && sum.toOld + hurt == 0) return {};  // the band says as much
-    const std::string share = share_text(sum.toNew, all) + " to the new service";
+    if (stage != Stage::canary && sum.to_old + hurt == 0) return {};  // the band says as much
+    const std::string share = share_text(sum.to_new, all) + " to the new service";
     return hurt == 0 ? share : fmt::format("{}; {} failed or wrong", share, share_text(std::min(hurt, all), all));
   }
 
@@ -249,8 +249,8 @@ class MigrationPanel final : public PanelSource {
     const view::RoutePiece& piece = route.pieceAt(time);
     const view::RouteCounts recent = recent_counts(route, time);
     std::string text = fmt::format("{} since {}", word_of(piece.step), view::instantText(piece.from));
-    if (const std::uint32_t all = recent.toOld + recent.toNew; all > 0)
-      text += fmt::format("; {} of the requests go to the new service", share_text(recent.toNew, all));
+    if (const std::uint32_t all = recent.to_old + recent.to_new; all > 0)
+      text += fmt::format("; {} of the requests go to the new service", share_text(recent.to_new, all));
     if (piece.step.stage == Stage::shadow) {
       const view::RouteCounts sum = stage_counts(route, time);
       text += fmt::format("; {} of responses differ, baseline noise {}", percent(rate(sum.differed, sum.compared)),

@@ -43,11 +43,6 @@ RouteCounts totalsBefore(const RouteLane& lane, Instant time) {
 
 std::string_view RoutePiece::reasonText() const { return kRollbackReasons[static_cast<std::size_t>(reason)]; }
 
-RouteCounts RouteCounts::operator-(const RouteCounts& other) const {
-  return {toOld - other.toOld,       toNew - other.toNew,       wrong - other.wrong,       failed - other.failed,
-          compared - other.compared, differed - other.differed, controls - other.controls, noisy - other.noisy};
-}
-
 RouteCounts RouteLane::between(Instant from, Instant before) const {
   return totalsBefore(*this, std::max(from, before)) - totalsBefore(*this, from);
 }
@@ -155,19 +150,9 @@ void RouteHistory::add(const Record& record) {
   if (record.name == kTooLargeToCopy.id()) return lane.tooLargeToCopy.add(record.id);
   auto& [time, counts] = lane.totals.change(record.id);
   time = record.time;
-  if (record.name == kToOld.id()) ++counts.toOld;
-  if (record.name == kToNew.id()) ++counts.toNew;
-  if (record.name == kWronglyAnswered.id()) ++counts.wrong;
+  counts.add(record);
   // Nobody is hurt by a copy that fails.
   if (record.name == calls::kGaveUp.id() && lane.pieces.back().step.stage >= Stage::canary) ++counts.failed;
-  if (const auto answers = kCompared.in(record)) {
-    ++counts.compared;
-    counts.differed += answers->is_different ? 1 : 0;
-  }
-  if (const auto controls = kNoiseCompared.in(record)) {
-    ++counts.controls;
-    counts.noisy += controls->is_different ? 1 : 0;
-  }
 }
 
 // The first facade that goes by a new state begins it for all: the others follow within a message's time, or are cut

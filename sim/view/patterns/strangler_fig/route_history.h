@@ -13,6 +13,7 @@
 
 #include "patterns/strangler_fig/both_sides.h"
 #include "patterns/strangler_fig/guards.h"
+#include "patterns/strangler_fig/route_counts.h"
 #include "view/patterns/diagrams/timeline.h"
 #include "view/record_feed.h"
 
@@ -28,17 +29,7 @@ struct RoutePiece {
   std::string_view reasonText() const;  // may be empty
 };
 
-// Of a part of the run.
-struct RouteCounts {
-  std::uint32_t toOld = 0, toNew = 0;
-  std::uint32_t wrong = 0;   // answers that users got from the new service
-  std::uint32_t failed = 0;  // requests of users that the new service did not answer
-  std::uint32_t compared = 0, differed = 0;
-  std::uint32_t controls = 0, noisy = 0;  // answers of the old system against its own
-  RouteCounts operator-(const RouteCounts& other) const;
-  std::uint32_t requests() const { return toOld + toNew; }
-  double newShare() const { return toNew == 0 ? 0 : static_cast<double>(toNew) / requests(); }
-};
+using strangler::RouteCounts;
 
 // Since the start of the run.
 struct RouteTotals {

@@ -129,7 +129,7 @@ void StranglerDiagram::draw_slot(Canvas& canvas, const view::RouteLane& route, c
   frame.is_dashed = is_retired;
   frame.subject = subject_of(route);
   frame.tip = fmt::format("{} has served {} of this route", monolith_.name,
-                          counted(route.totals.at(now).counts.toOld, "request"));
+                          counted(route.totals.at(now).counts.to_old, "request"));
   const bool has_two_lines = slot.height >= 2 * kLine + 2;
   canvas.text(has_two_lines ? slot.line(0) : slot, "/" + route.name, is_retired ? Ink::quiet : Ink::text);
   if (has_two_lines && step.stage >= Stage::primary)
@@ -179,7 +179,7 @@ void StranglerDiagram::draw_service(Canvas& canvas, const view::RouteLane& route
     card.lines.push_back(
         {fmt::format(fmt::runtime(kStages[static_cast<std::size_t>(stage)]), strangler::to_text(change.step))});
   const view::RouteCounts total = route.totals.at(now).counts;
-  const std::int64_t served = total.toNew, failed = total.failed, wrong = total.wrong;
+  const std::int64_t served = total.to_new, failed = total.failed, wrong = total.wrong;
   if (served > 0)
     card.lines.push_back({fmt::format("{}, {} {}", counted(served, "request"), wrong > failed ? wrong : failed,
                                       wrong > failed ? "wrong" : "failed"),
