@@ -96,49 +96,6 @@ constinit const MetricFamily view_metrics{"read models", is_read_model, kOfViews
 constinit const MetricFamily relay_metrics{"changes to relay", is_relay, kOfRelays};
 constinit const MetricFamily backlog_metrics{"changes to relay", is_relay, kOfBacklogs, make_measure<BacklogMeasure>};
 
-void FollowedCommits::on_start(const RunInfo& info) {
-  history_.on_start(info.nodes);
-  origins_.resize(info.nodes.size());
-  relayed_.resize(info.nodes.size(), kNoNode);
-}
-
-const Commit* FollowedCommits::follow(const Record& record) {
-  if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) return nullptr;
-  if (const auto fed = cqrs::kFedBy.in(record); fed && !fed->is_broker)
-    origins_[index(record.node)].insert(fed->origin);
-  if (const auto relay = cqrs::kRelayBegan.in(record)) relayed_[index(record.node)] = first_of_group(relay->store);
-  return history_.follow(record).kind == CommitHistory::Update::appended ? &all().back() : nullptr;
-}
-
-// Behind a topic, the same version from several stores is taken for the latest of them.
-const Commit* FollowedCommits::find(const Record& arrival) const {
-  const auto change = arrival.as<cqrs::Projected>();
-  const NodeId sender = change.source != kNoNode ? first_of_group(change.source) : kNoNode;
-  const Commit* own = sender != kNoNode ? history_.find(change.source, change.key, change.version) : nullptr;
-  const Commit* latest = own;
-  for (std::uint32_t at = history_.index_of(change.key, change.version); at != kNoCommit; at = all()[at].twin) {
-    const Commit& commit = all()[at];
-    const NodeId group = first_of_group(commit.store);
-    const bool is_source =
-        group == sender ? own == nullptr : origins_of(arrival.node).contains(group);
-    if (is_source && !commit.is_erased() && (latest == nullptr || commit.time > latest->time)) latest = &commit;
-  }
-  return latest;
-}
-
-const Commit* FollowedCommits::find(NodeId reader, OperationNumber operation, std::int64_t key,
-                                    std::int64_t version) const {
-  const auto rank = [&](const Commit& commit) { return std::pair(commit.origin.operation == operation, commit.time); };
-  const Commit* best = nullptr;
-  for (std::uint32_t at = history_.index_of(key, version); at != kNoCommit; at = all()[at].twin) {
-    const Commit& commit = all()[at];
-    const NodeId group = first_of_group(commit.store);
-    if (commit.is_erased() || (group != relayed_[index(reader)] && !origins_of(reader).contains(group))) continue;
-    if (best == nullptr || rank(commit) > rank(*best)) best = &commit;
-  }
-  return best;
-}
-
 bool ProjectionMeasure::reads(RecordKind kind, NameId name) const {
   if (kind == RecordKind::state) return name == cqrs::kBehind.id() || name == cqrs::kHoles.id();
   if (kind != RecordKind::event) return kind == RecordKind::restarted || kind == RecordKind::crashed;
@@ -160,7 +117,8 @@ void ProjectionMeasure::on_record(const Record& record) {
   if (!nodes().contains(record.node)) return;
   if (const auto fed = cqrs::kFedBy.in(record); fed && fed->is_broker) has_publishers_ = true;
   if (record.name != cqrs::kProjected.id()) return;
-  const Commit* change = commits().find(record);
+  const auto fate = [this, view = record.node](const Commit& commit) { return fate_of(view, commit); };
+  const Commit* change = commits().find(record.node, cqrs::kProjected.of(record), fate);
   is_unknown_ = change == nullptr;
   if (change == nullptr) return;
   std::int64_t& latest = shown_[record.node][change->store];
@@ -176,6 +134,16 @@ void ProjectionMeasure::on_record(const Record& record) {
   const Instant date = was_shown[position] ? record.time : window().date_of_request(change->time, record.time);
   was_shown[position] = true;
   lag_.add(date, (record.time - change->time).nanoseconds());
+}
+
+FollowedCommits::Fate ProjectionMeasure::fate_of(NodeId view, const Commit& commit) const {
+  using enum FollowedCommits::Fate;
+  const auto position = static_cast<std::size_t>(&commit - commits().all().data());
+  const auto shown = is_shown_.find(view);
+  if (shown != is_shown_.end() && position < shown->second.size() && shown->second[position]) return applied;
+  const auto stores = shown_.find(view);
+  if (stores == shown_.end() || !stores->second.contains(commit.store)) return pending;
+  return rank_of(commit) > stores->second.at(commit.store) ? pending : missed;
 }
 
 void ProjectionMeasure::follow_holes(const Record& record) {

@@ -5,36 +5,12 @@
 #include <set>
 #include <vector>
 
-#include "parts/data/commit_history.h"
 #include "parts/kit/measure.h"
 #include "parts/kit/window_state.h"
 #include "parts/metrics/open_requests.h"
+#include "patterns/cqrs/followed_commits.h"
 
 namespace orrery {
-
-// The commits of all stores, and the groups whose changes reach each reader of a topic.
-class FollowedCommits {
- public:
-  void on_start(const RunInfo& info);
-  // The commit that the Record adds, or nullptr. Valid until the next call.
-  const Commit* follow(const Record& record);
-  // The commit that a `projected` Record refers to, or nullptr.
-  const Commit* find(const Record& arrival) const;
-  // The same for a reader that names a change by its operation, key and version.
-  const Commit* find(NodeId reader, OperationNumber operation, std::int64_t key, std::int64_t version) const;
-
-  // For a reader that records no `fed_by`.
-  void add_origin(NodeId reader, NodeId store) { origins_[index(reader)].insert(store); }
-
-  std::span<const Commit> all() const { return history_.commits(); }
-  NodeId first_of_group(NodeId node) const { return history_.first_of_group(node); }
-  const std::set<NodeId>& origins_of(NodeId reader) const { return origins_[index(reader)]; }
-
- private:
-  CommitHistory history_;
-  std::vector<std::set<NodeId>> origins_;  // by node: the first nodes of these groups
-  std::vector<NodeId> relayed_;            // by node: the first node of the group that a relay reads
-};
 
 class ProjectionMeasure final : public Measure, public RequestSampler {
  public:
@@ -63,6 +39,7 @@ class ProjectionMeasure final : public Measure, public RequestSampler {
     std::size_t sources = 0, next = 0;
   };
 
+  FollowedCommits::Fate fate_of(NodeId view, const Commit& commit) const;
   void follow_behind(const Record& record);
   void follow_holes(const Record& record);
   void follow_messages(const Record& record);

@@ -22,7 +22,9 @@ constexpr Name kProjectionIncidents[] = {consuming::kWorkFailed, cqrs::kTooOld, 
 
 ProjectionModel::ProjectionModel(const SystemGraph& system, const RunInfo& info, const GroupSpec& group)
     : system_(system), group_(group), sources_(system.producers_for(group)) {
-  history_.on_start(info.nodes);
+  commits_.on_start(info);
+  for (const GroupSpec* source : sources_)
+    for (const NodeId node : group.nodes) commits_.add_origin(node, source->nodes.front());
   if (!is_view(*group.kind) || shares_work(*group.kind, group.values)) {
     followers_.push_back({group.nodes});
     return;
@@ -84,15 +86,15 @@ bool ProjectionModel::follow_write(const Record& record) {
     if (const auto open = open_.find(operation); open != open_.end()) open->second.server = record.node;
   };
   if (const auto effect = service::kEffectApplied.in(record)) serve(effect->operation);
-  const CommitHistory::Update update = history_.follow(record);
+  const CommitHistory::Update update = commits_.take(record);
   if (update.kind == CommitHistory::Update::appended) {
-    const Commit& commit = history_.commits().back();
+    const Commit& commit = commits_.all().back();
     serve(commit.origin.operation);
     write({commit.entity, commit.version, commit.time, commit.made, commit.store, commit.position});
     return true;
   }
   if (update.kind != CommitHistory::Update::recovered) return false;
-  for (const Commit& commit : history_.commits())
+  for (const Commit& commit : commits_.all())
     if (commit.erased == record.id) erase(commit, record.id);
   return true;
 }
@@ -113,10 +115,32 @@ void ProjectionModel::write(const Change& change) {
 }
 
 void ProjectionModel::erase(const Commit& commit, RecordId event) {
-  versions_[commit.entity].set(event, history_.version_of(commit.store, commit.entity));
+  versions_[commit.entity].set(event, commits_.history().version_of(commit.store, commit.entity));
   erased_.add(event);
-  const auto change = std::ranges::lower_bound(changes_, commit.made, {}, &Change::made) - changes_.begin();
-  for (Follower& follower : followers_) set_fate(follower, static_cast<std::size_t>(change), Fate::erased, event);
+  for (Follower& follower : followers_) set_fate(follower, number_of(commit), Fate::erased, event);
+}
+
+std::size_t ProjectionModel::number_of(const Commit& commit) const {
+  return static_cast<std::size_t>(std::ranges::lower_bound(changes_, commit.made, {}, &Change::made) -
+                                  changes_.begin());
+}
+
+std::optional<std::size_t> ProjectionModel::find(const Follower& follower, const Record& record,
+                                                 const cqrs::Projected& named) const {
+  const auto fate = [&](const Commit& commit) {
+    const Fate own = follower.fates[number_of(commit)].latest();
+    return own == Fate::pending  ? FollowedCommits::Fate::pending
+           : own == Fate::missed ? FollowedCommits::Fate::missed
+                                 : FollowedCommits::Fate::applied;
+  };
+  const auto relayed = consuming::kMessageDone.in(record);
+  const Commit* commit = relayed ? commits_.find(record.node, relayed->operation, named.key, named.version)
+                                 : commits_.find(record.node, named, fate);
+  if (commit != nullptr) return number_of(*commit);
+  // The message of a publisher is no commit.
+  for (auto [at, last] = numbers_.equal_range({named.key, named.version}); at != last; ++at)
+    if (changes_[at->second].store == kNoNode) return at->second;
+  return std::nullopt;
 }
 
 bool ProjectionModel::follow_member(const Record& record) {
@@ -145,9 +169,8 @@ bool ProjectionModel::follow_member(const Record& record) {
 
 void ProjectionModel::apply(Follower& follower, const Record& record, RecordId event) {
   const auto relayed = consuming::kMessageDone.in(record);
-  const auto applied = relayed
-                           ? cqrs::Projected{.source = relayed->client, .key = relayed->key, .version = relayed->number}
-                           : record.as<cqrs::Projected>();
+  auto applied =
+      relayed ? cqrs::Projected{.key = relayed->key, .version = relayed->number} : record.as<cqrs::Projected>();
   const std::int64_t key = applied.key, named = applied.version;
   const bool is_repeated_message = named == 0 && applied.changes > 1 && is_view(*group_.kind);
   const std::int64_t before = follower.versions[key].latest();
@@ -155,17 +178,12 @@ void ProjectionModel::apply(Follower& follower, const Record& record, RecordId e
   follower.versions[key].set(event, version);
   if (follower.nodes.size() > 1) follower.holders[key] = record.node;
 
-  // Several stores can have this version of the key.
-  const auto rank = [&](const auto& entry) {
-    const Fate fate = follower.fates[entry.second].latest();
-    return std::tuple(fate == Fate::erased, fate == Fate::applied, changes_[entry.second].store != applied.source);
-  };
-  const auto [first, last] = numbers_.equal_range({key, version});
-  const auto found = std::min_element(first, last, [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
-  const Fate fate = found == last ? Fate::erased : follower.fates[found->second].latest();
-  if (fate == Fate::pending || fate == Fate::missed) {
-    set_fate(follower, found->second, Fate::applied, event);
-    if (is_view(*group_.kind)) pass_over(follower, found->second, before, event);
+  applied.version = version;
+  const std::optional<std::size_t> found = find(follower, record, applied);
+  const Fate fate = found ? follower.fates[*found].latest() : Fate::erased;
+  if (found && fate != Fate::applied) {
+    set_fate(follower, *found, Fate::applied, event);
+    if (is_view(*group_.kind)) pass_over(follower, *found, before, event);
   }
   // A change that is recovered or rebuilt was applied earlier.
   if (record.name != cqrs::kProjected.id() && !relayed) return;
@@ -175,7 +193,7 @@ void ProjectionModel::apply(Follower& follower, const Record& record, RecordId e
   if (fate == Fate::applied) by_node_[record.node].repeated.add(event);
   if (fate == Fate::applied) ++progress.repeated;
   if (fate == Fate::missed && version < before) ++progress.late;
-  if (found != last) progress.delay = record.time - changes_[found->second].time;
+  if (found) progress.delay = record.time - changes_[*found].time;
 }
 
 void ProjectionModel::pass_over(Follower& follower, std::size_t applied, std::int64_t version_before, RecordId event) {

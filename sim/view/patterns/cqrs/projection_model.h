@@ -9,9 +9,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "parts/data/commit_history.h"
 #include "parts/kit/system_graph.h"
 #include "parts/metrics/read_ages.h"
+#include "patterns/cqrs/followed_commits.h"
 #include "view/patterns/diagrams/timeline.h"
 #include "view/patterns/replicas/record_index.h"
 
@@ -105,6 +105,9 @@ class ProjectionModel {
   bool follow_operation(const Record& record);
   void write(const Change& change);
   void erase(const Commit& commit, RecordId event);
+  std::size_t number_of(const Commit& commit) const;
+  // The change that a view's or relay's event refers to, if it has not been erased.
+  std::optional<std::size_t> find(const Follower& follower, const Record& record, const cqrs::Projected& named) const;
   void apply(Follower& follower, const Record& record, RecordId event);
   void pass_over(Follower& follower, std::size_t applied, std::int64_t version_before, RecordId event);
   void clear_view(NodeId node, RecordId event);
@@ -114,7 +117,7 @@ class ProjectionModel {
   const GroupSpec& group_;
   const SystemGraph::Groups sources_;
   bool reads_in_order_ = false;
-  CommitHistory history_;
+  FollowedCommits commits_;
   std::vector<Change> changes_;
   std::multimap<std::pair<std::int64_t, std::int64_t>, std::size_t> numbers_;  // by key and version
   std::map<std::int64_t, Timeline<std::int64_t>> versions_;
