@@ -50,7 +50,7 @@ TEST_CASE("topic model: the first message is no lag until it is committed") {
 run_for: 2s
 system:
   shop: { kind: publisher, publishes_to: news, arrivals: constant rate=1/s }
-  news: { kind: broker, count: 3, replication_factor: 3, partitions: 1, initial_delay: 100ms }
+  news: { kind: broker, partitions: 1, initial_delay: 100ms }
   post: { kind: consumer, subscribes_to: news, start_from: earliest }
 )");
   const RecordId stored = run.first(RecordKind::event, pubsub::kMessageStored.id()).id;
