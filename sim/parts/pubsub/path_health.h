@@ -34,6 +34,7 @@ class PathHealth {
   Duration patience() const { return delay_ + longest_ + longest_; }
   // The longest pause before a failed event is delivered again.
   Duration backoff() const { return backoff_; }
+  Duration timeout() const { return timeout_; }
   State state(Instant now) const;
   // A read-committed reader waits at an open transaction, so what was stored from this time on may be held back.
   Instant held_back_since(Instant now) const;

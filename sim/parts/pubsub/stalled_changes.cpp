@@ -76,7 +76,7 @@ void StalledChanges::follow_work(const Record& record, std::size_t instance) {
   if (record.kind != RecordKind::state) return;
   if (record.name == pubsub::kMembership.id()) {
     joining_.erase(record.node);
-    if (record.as<records::State>().value == pubsub::kJoining.value()) joining_.insert(record.node);
+    if (record.as<records::State>().value == pubsub::kJoining.value()) joining_[record.node] = record.time;
   }
   const bool is_backlog = record.name == kBehind.name.id() || record.name == pubsub::kLag.name.id();
   knows_backlog_ = knows_backlog_ || is_backlog;
@@ -90,6 +90,9 @@ std::string StalledChanges::changes_text(std::int64_t count) const {
 }
 
 bool StalledChanges::is_catching_up() const {
+  // A rebalance can wait for a member's next heartbeat, or for its timeout.
+  for (const auto& [node, since] : joining_)
+    if (latest_.time - since <= health_.patience() + health_.timeout()) return true;
   // A failed event may be waiting at the source, until the consumer has been idle for longer than a backoff.
   if (can_fail_ && !knows_backlog_ &&
       (open_calls_ > 0 || latest_.time - active_ <= health_.patience() + health_.backoff()))

@@ -6,8 +6,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
-#include <set>
 #include <vector>
 
 #include "parts/kit/checked_nodes.h"
@@ -49,10 +49,10 @@ class StalledChanges final : public DataChecker {
   std::vector<std::optional<Instant>> behind_since_;  // by instance
   Instant active_;                                    // the time of the instances' latest Record
   std::int64_t open_calls_ = 0;
-  std::set<NodeId> joining_;     // the instances that wait for a rebalance
-  bool knows_backlog_ = false;   // otherwise the source keeps it, with the events that wait for a redelivery
-  bool is_stuck_ = false;        // for good
-  bool is_relay_stuck_ = false;  // one upstream, whose own checker reports that
+  std::map<NodeId, Instant> joining_;  // the instances that wait for a rebalance, and since when
+  bool knows_backlog_ = false;         // otherwise the source keeps it, with the events that wait for a redelivery
+  bool is_stuck_ = false;              // for good
+  bool is_relay_stuck_ = false;        // one upstream, whose own checker reports that
 };
 
 }  // namespace orrery

@@ -30,7 +30,6 @@ class FollowedCommits {
   // can have the same version of a key. Of those it takes the oldest pending one, or else the oldest missed one, or
   // else the latest. Without `fate_of`, it takes the latest.
   const Commit* find(NodeId view, const cqrs::Projected& change, const FateOf& fate_of = {}) const;
-  const Commit* find(const Record& arrival) const { return find(arrival.node, arrival.as<cqrs::Projected>()); }
   // The same for a reader that names a change by its operation, key and version.
   const Commit* find(NodeId reader, OperationNumber operation, std::int64_t key, std::int64_t version) const;
   // For a reader that records no `fed_by`.

@@ -89,11 +89,17 @@ std::optional<Instant> FollowedWork::on_record(const Record& record) {
     const std::size_t* item = items_by_number_.find(CommitHistory::key_of(source, number));
     if (item != nullptr) since = finish(*item, reader);
   };
-  const auto finish_commit = [&](const Commit* commit) {
-    if (commit != nullptr)
-      since = finish(items_by_commit_[static_cast<std::size_t>(commit - commits_.all().data())], reader);
+  const auto item_of = [&](const Commit& commit) {
+    return items_by_commit_[static_cast<std::size_t>(&commit - commits_.all().data())];
   };
-  if (is(kProjected) || is(kRecovered)) finish_commit(commits_.find(record));
+  const auto finish_commit = [&](const Commit* commit) {
+    if (commit != nullptr) since = finish(item_of(*commit), reader);
+  };
+  const auto fate_of = [&](const Commit& commit) {
+    const bool is_finished = item_of(commit) < reader.is_finished.size() && reader.is_finished[item_of(commit)];
+    return is_finished ? FollowedCommits::Fate::applied : FollowedCommits::Fate::pending;
+  };
+  if (is(kProjected) || is(kRecovered)) finish_commit(commits_.find(record.node, record.as<Projected>(), fate_of));
   const auto done = consuming::kMessageDone.in(record);
   if (!done && !given_up) return since;
   if (reader.store != kNoNode) {

@@ -14,3 +14,4 @@ system:
   page: { kind: read-model, subscribes_to: news, projection: { service_time: 200ms } }
 expect:
   - { metric: projection_lag, stat: max, of: page, at_most: 2s }
+  - { metric: unfinished_age, stat: max, of: page, at_most: 2s }
