@@ -81,7 +81,7 @@ EditedText withLessonStep(const std::string& text, const std::string& title, con
   if (!root) return tl::unexpected(std::string("it is not a valid lesson file: fix its YAML first"));
   if (root->find("lesson") == nullptr)
     return tl::unexpected(std::string("it is not a lesson file: it has no `lesson: 2`"));
-  if (EditedText after = with_yaml_item(before, "steps", stepNode(head, step), ItemStyle::line_per_key)) return after;
+  if (EditedText after = with_item(before, "steps", stepNode(head, step))) return after;
   return tl::unexpected(
       std::string("a step cannot be appended without changing the rest: write `steps` as a list, one `- ` a step"));
 }

@@ -49,19 +49,15 @@ EditedText withFaultMoved(const builder::SystemBuilder& system, const std::strin
                           view::TimeSpan after) {
   const YamlNode* fault = node_at_keys(system.root(), {"faults", id});
   if (fault == nullptr) return tl::unexpected(std::string("this fault is drawn at random by the nemesis"));
-  EditedText text = system.text();
-  const auto set = [&](std::string_view key, const std::string& value) {
-    if (text) text = editing::withSetting(*text, system.variant(), fmt::format("faults.{}.{}", id, key), value);
-  };
-  if (child(*fault, "during") != nullptr) {
-    set("during", windowText(after));
-    return text;
-  }
+  const std::string prefix = fmt::format("faults.{}.", id);
+  if (child(*fault, "during") != nullptr)
+    return editing::withSetting(system.text(), system.variant(), prefix + "during", windowText(after));
   if (after.from != before.from && child(*fault, "every") != nullptr)
     return tl::unexpected(std::string("a repeated fault cannot be moved: change its interval on its card"));
-  if (after.from != before.from) set("at", duration_text(after.from.since_start()));
-  if (after.length != before.length) set("for", duration_text(after.length));
-  return text;
+  Overrides changes;
+  if (after.from != before.from) changes.emplace_back(prefix + "at", duration_text(after.from.since_start()));
+  if (after.length != before.length) changes.emplace_back(prefix + "for", duration_text(after.length));
+  return editing::withSettings(system.text(), system.variant(), changes);
 }
 
 ClaimBound boundOfLine(const scene::Claim& claim, const scene::PlotScale& scale, view::TimeSpan window, double y) {
@@ -110,7 +106,7 @@ EditedText withExpectation(const builder::SystemBuilder& system, const scene::Cl
   if (claim.figure.of) put(item, "of", text_node(claim.figure.of->text()));
   if (!window.empty()) put(item, "during", text_node(window));
   put(item, isLowerBound(claim) ? "at_least" : "at_most", text_node(value));
-  return with_yaml_item(system.text(), "expect", item, ItemStyle::one_line);
+  return with_item(system.text(), "expect", item);
 }
 
 bool isAbout(const scene::Claim& claim, const Scenario& scenario, const Expectation& expectation) {

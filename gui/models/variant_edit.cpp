@@ -7,12 +7,13 @@
 
 #include "models/qt_text.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_patch.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/editing/knob_values.h"
 #include "scenario/language/settings.h"
+#include "scenario/migration/migration.h"
 #include "study/builder/part_form.h"
 #include "study/builder/references.h"
-#include "view/actions/branch_scenario.h"
 
 namespace orrery::gui {
 
@@ -20,18 +21,18 @@ namespace {
 
 constexpr std::string_view kOriginalId = "original";
 
-EditedText reverted(const std::string& text, const std::string& variant, const editing::SettingDifference& change) {
+// Returns why the change cannot be reverted; empty if it was.
+std::string revert(YamlNode& file, const std::string& variant, const editing::SettingDifference& change) {
   if (!change.before && change.path.starts_with(editing::kFaultPathPrefix)) {
     const std::string id = change.path.substr(editing::kFaultPathPrefix.size());
     // What refers to the fault would go with it.
-    const auto expectations = [](const std::string& one) {
-      return items_at(parse_map(one).value_or(empty_map()), "expect").size();
-    };
-    EditedText edited = builder::withoutFault(text, id);
-    if (!edited || expectations(*edited) == expectations(text)) return edited;
-    return tl::unexpected(fmt::format("an expectation refers to the fault '{}', so every variant needs it", id));
+    const std::size_t expectations = items_at(file, "expect").size();
+    builder::eraseFault(file, id);
+    if (items_at(file, "expect").size() == expectations) return {};
+    return fmt::format("an expectation refers to the fault '{}', so every variant needs it", id);
   }
-  return view::withOverride(text, variant, change.path, change.before ? flow_yaml(*change.before) : "");
+  const auto set = editing::setSetting(file, variant, change.path, change.before ? flow_yaml(*change.before) : "");
+  return set ? "" : set.error();
 }
 
 }  // namespace
@@ -58,15 +59,12 @@ std::string variantIdFor(const std::string& text, const std::string& title) {
 
 EditedText withVariant(const std::string& text, const std::string& variant, const std::string& title,
                        const std::vector<editing::SettingDifference>& changes) {
-  EditedText edited = text;
+  const std::string current = migration::editable_text(text);
+  YamlNode root = parse_map(current).value_or(empty_map());
   for (const editing::SettingDifference& change : changes)
-    if (edited) edited = reverted(*edited, variant, change);
-  if (!edited) return edited;
-  const YamlNode root = parse_map(*edited).value_or(empty_map());
-  const YamlNode settings = editing::treeOf(*edited, variant).value_or(empty_map());
-  YamlNode set = empty_map();
-  for (const YamlNode* other : items_at(root, "variants"))
-    if (text_at(*other, "id") == variant && child(*other, "set") != nullptr) set = *child(*other, "set");
+    if (const std::string error = revert(root, variant, change); !error.empty()) return tl::unexpected(error);
+  const YamlNode settings = tree_as_run(root, variant), *own = variant_set(root, variant);
+  YamlNode set = own != nullptr ? *own : empty_map();
   for (const editing::SettingDifference& change : changes) {
     const auto setting = find_setting(settings, change.path);
     const bool hasDefault = setting && !setting->is_optional && setting->parameter != nullptr;
@@ -80,11 +78,12 @@ EditedText withVariant(const std::string& text, const std::string& variant, cons
     put(item, "id", text_node(std::string(id)));
     put(item, "title", text_node(words));
     put(item, "set", values);
-    if (edited) edited = with_yaml_item(*edited, "variants", item, ItemStyle::one_line);
+    return append_item(root, "variants", std::move(item));
   };
   if (items_at(root, "variants").empty()) append(kOriginalId, "Original", empty_map());
-  append(variantIdFor(text, title), title, set);
-  return edited;
+  if (!append(variantIdFor(text, title), title, set))
+    return tl::unexpected(std::string("variants is not a list: edit it in the text"));
+  return with_tree(current, root);
 }
 
 }  // namespace orrery::gui

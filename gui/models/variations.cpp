@@ -68,7 +68,7 @@ void suggestNumbers(Variation& variation, const Parameter& parameter, const Nume
 Variation variationOf(const YamlNode& root, const builder::ScenarioPart& part, const builder::PartForm& form,
                       const editing::SettingField& field) {
   const Parameter& parameter = field.parameter;
-  Variation variation{fmt::format("{}: {}", form.title, field.path), form.prefix + field.path};
+  Variation variation{fmt::format("{}: {}", form.title, field.path), form.pathOf(field.path)};
   std::string present = field.value.empty() ? std::string(parameter.default_text) : field.value;
   if (parameter.type == ParameterType::section) {
     const auto setting = find_setting(root, variation.path);

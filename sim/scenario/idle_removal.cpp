@@ -32,20 +32,23 @@ TrimmedText without_idle_settings(ScenarioText source) {
   for (std::string before; before != source.text;) {
     before = source.text;
     const std::vector<Place> places = idle_places(source);
-    const YamlNode root = places.empty() ? empty_map() : parse_map(before).value_or(empty_map());
-    for (const Place place : places) {
-      YamlPath path;
-      if (!find_entry_at(root, place, path)) continue;
-      if (path.size() >= 3 && path[path.size() - 3] == "faults" && find_fault_verb(path.back()) != nullptr) {
-        path.back() = "optional";
-        source.text = with_yaml_value(source.text, path, "true").value_or(source.text);
-        continue;
+    if (places.empty()) break;
+    std::vector<std::string> gone;
+    const EditedText edited = with_edit(before, [&](YamlNode& root) {
+      for (const Place place : places) {
+        YamlPath path;
+        if (!find_entry_at(root, place, path)) continue;
+        if (path.size() >= 3 && path[path.size() - 3] == "faults" && find_fault_verb(path.back()) != nullptr) {
+          path.back() = "optional";
+          node_made_at(root, path) = text_node("true");
+        } else if (erase_at(root, path)) {
+          gone.push_back(path_from_keys(path));
+        }
       }
-      if (const EditedText edited = without_yaml_key(source.text, path); edited && *edited != source.text) {
-        source.text = *edited;
-        removed.push_back(path_from_keys(path));
-      }
-    }
+    });
+    if (!edited) break;
+    source.text = *edited;
+    removed.insert(removed.end(), gone.begin(), gone.end());
   }
   return {std::move(source.text), std::move(removed)};
 }

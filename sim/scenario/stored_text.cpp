@@ -9,7 +9,7 @@
 namespace orrery {
 
 std::string stored_text(std::string text, const LoadOptions& options) {
-  const EditedText marked = with_yaml_value(text, {std::string(kStoredKey)}, "by an earlier version");
+  const EditedText marked = with_text_at(text, {std::string(kStoredKey)}, "by an earlier version");
   if (!marked) return text;
   const InputHook no_files([](NamedInput& input) { input.path.clear(); });
   const auto loaded = ParsedScenario({*marked, {}, {}, {}}).load({options.variant, options.overrides, true});

@@ -8,7 +8,6 @@
 
 #include "scenario/editing/knob_values.h"
 #include "scenario/idle_removal.h"
-#include "scenario/language/language.h"
 #include "study/builder/placements.h"
 #include "study/builder/tiles.h"
 #include "view/comparison/changed_example.h"
@@ -85,14 +84,7 @@ class EditableScenario final : public Editable {
     return placements_of(builder::connectionsFrom(system_, group, target), false);
   }
 
-  builder::PartForm form(const Item& item) const override {
-    const builder::ScenarioPart& part = part_of(item);
-    builder::PartForm form = builder::formOf(system_.root(), part);
-    if (part.type == PartType::group && yaml_at(system_.root(), {"system", part.name, "handles"}) != nullptr)
-      std::erase_if(form.fields,
-                    [&](const editing::SettingField& field) { return is_replaced_by_handlers(field, part.name); });
-    return form;
-  }
+  builder::PartForm form(const Item& item) const override { return builder::formOf(system_.root(), part_of(item)); }
 
   Changed with_value(const Item& item, const editing::SettingChange& change) const override {
     builder::ScenarioPart part = part_of(item);
@@ -101,7 +93,7 @@ class EditableScenario final : public Editable {
     if (part.type == PartType::group && change.path == builder::kNameField) part.name = change.yaml;
     TextChange changed = trimmed({.text = *edited, .item = item_id_of(part)});
     if (changed.text != *edited) {
-      const std::string path = form(item).prefix + change.path;
+      const std::string path = form(item).pathOf(change.path);
       if (editing::givenValue(system_.with(*edited).root(), path) !=
           editing::givenValue(system_.with(changed.text).root(), path))
         return tl::unexpected(system_.newError(*edited) + ".");
@@ -144,14 +136,6 @@ class EditableScenario final : public Editable {
     return change;
   }
 
-  // A given value stays in the form, so that it can be removed there.
-  bool is_replaced_by_handlers(const editing::SettingField& field, const std::string& group) const {
-    if (!field.value.empty() || language::handler.find(field.path) == nullptr) return false;
-    if (!scenario_) scenario_ = load_scenario_text(system_.source(), {system_.variant(), {}});
-    if (!*scenario_) return false;
-    return !setting_has_effect(*system_of((*scenario_)->groups.front().values).find(group), field.path);
-  }
-
   Item item_of(const builder::ScenarioPart& part, const char* heading_of_type) const {
     Item item{item_id_of(part), heading_of_type, part.name};
     if (part.type != PartType::scenario) item.removal = part.type == PartType::link ? "Disconnect" : "Remove";
@@ -190,7 +174,6 @@ class EditableScenario final : public Editable {
   }
 
   const builder::SystemBuilder system_;
-  mutable std::optional<tl::expected<Scenario, Diagnostics>> scenario_;  // loaded on first use
   std::vector<builder::ScenarioPart> parts_;
   std::vector<Item> items_;  // one for each of parts_
 };

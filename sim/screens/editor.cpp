@@ -192,8 +192,8 @@ void Editor::arrange_cards() {
   const YamlNode root = parse_map(document_->text()).value_or(empty_map());
   if (yaml_at(root, {"show", "places"}) == nullptr) return;
   const bool has_more = yaml_at(root, {"show"})->entries.size() > 1;
-  take(plain_change(without_yaml_key(document_->text(), has_more ? YamlPath{"show", "places"} : YamlPath{"show"}),
-                    "arrange the cards"));
+  const YamlPath path = has_more ? YamlPath{"show", "places"} : YamlPath{"show"};
+  take(plain_change(with_edit(document_->text(), [&](YamlNode& file) { erase_at(file, path); }), "arrange the cards"));
 }
 
 // The automatic layout depends on all groups and links, so any change of those would rearrange it.

@@ -43,7 +43,7 @@ void Remedies::read_report(const Json& report) {
   for (const Json& remedy : member(report_, "remedies")) {
     const std::string option = text_in(remedy, "option");
     if (repairs_.contains(option)) continue;
-    const moves::Overrides overrides = overrides_in(remedy);
+    const Overrides overrides = overrides_in(remedy);
     repairs_.emplace(option, Repair{changed_source(searched(), overrides),
                                     changed_policy_exports(run.scenario_text(), run.load_options(), overrides)});
   }
@@ -176,7 +176,7 @@ Part Remedies::tested_causes() {
     for (const Json& line : member(finding, "lines")) {
       if (!is_about_cause(line)) continue;
       fold.parts.push_back(text(cause_text(line)));
-      const moves::Overrides overrides = overrides_in(line);
+      const Overrides overrides = overrides_in(line);
       if (overrides.empty()) continue;
       Part link = button(fmt::format("cause/{} {}", fold.parts.size(), text_in(line, "option")),
                          "Compare with that run ›", "", [this, overrides] {

@@ -39,8 +39,8 @@ std::string joined_in(const Json& object, const char* key, std::string_view sepa
   return all;
 }
 
-moves::Overrides overrides_in(const Json& object) {
-  moves::Overrides overrides;
+Overrides overrides_in(const Json& object) {
+  Overrides overrides;
   for (const Json& one : member(object, "overrides"))
     overrides.emplace_back(text_in(one, "path"), text_in(one, "value"));
   return overrides;

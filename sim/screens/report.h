@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "study/moves/overrides.h"
+#include "scenario/editing/overrides.h"
 
 namespace orrery::screens {
 
@@ -21,6 +21,6 @@ bool flag_in(const Json& object, const char* key);
 std::uint64_t count_in(const Json& object, const char* key);
 // The texts of a list, with the separator between them.
 std::string joined_in(const Json& object, const char* key, std::string_view separator);
-moves::Overrides overrides_in(const Json& object);
+Overrides overrides_in(const Json& object);
 
 }  // namespace orrery::screens

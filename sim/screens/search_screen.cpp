@@ -79,7 +79,7 @@ void SearchScreen::open_copy(const std::string& id, OpenCopy copy) {
   requests_.add(std::move(copy));
 }
 
-Part SearchScreen::cell_with(Part cell, const moves::Overrides& overrides, const std::string& name,
+Part SearchScreen::cell_with(Part cell, const Overrides& overrides, const std::string& name,
                              std::optional<Instant> plays_from) {
   cell.is_current = cell.id == shown_copy();
   cell.act = [this, id = cell.id, overrides, name, plays_from] {

@@ -59,7 +59,7 @@ class SearchScreen {
   // Runs that the screen has opened, each with the id of the part that opened it.
   void open_copy(const std::string& id, OpenCopy copy);
   // A cell that opens the searched run with these overrides.
-  Part cell_with(Part cell, const moves::Overrides& overrides, const std::string& name,
+  Part cell_with(Part cell, const Overrides& overrides, const std::string& name,
                  std::optional<Instant> plays_from = {});
 
   bool has_search() const;

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "study/moves/overrides.h"
+#include "scenario/editing/overrides.h"
 
 namespace orrery::screens {
 
@@ -14,7 +14,7 @@ struct Source {
   std::string text = {};
   std::string variant = {};
   std::optional<std::uint64_t> seed = {};  // otherwise that of the text
-  moves::Overrides overrides = {};
+  Overrides overrides = {};
   std::string context = {};  // whatever else a front end needs to repeat the run, such as a challenge's stage
 
   // The name does not count, because Save changes it.
@@ -22,7 +22,7 @@ struct Source {
     return text == other.text && variant == other.variant && overrides == other.overrides && context == other.context;
   }
   ScenarioText scenario_text() const { return scenario_text_as(text, name); }
-  LoadOptions load_options(const moves::Overrides& more = {}) const;
+  LoadOptions load_options(const Overrides& more = {}) const;
 };
 
 // The run on the stage.
@@ -36,6 +36,6 @@ struct ShownRun {
 };
 
 // The document of the run with these further overrides. It keeps the user's comments and variants.
-tl::expected<Source, std::string> changed_source(const ShownRun& run, const moves::Overrides& overrides);
+tl::expected<Source, std::string> changed_source(const ShownRun& run, const Overrides& overrides);
 
 }  // namespace orrery::screens

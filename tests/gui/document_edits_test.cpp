@@ -16,6 +16,7 @@
 #include "models/variant_edit.h"
 #include "models/variations.h"
 #include "patterns/registry.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/library.h"
 #include "scenario/reference/starters.h"
 #include "study/builder/placements.h"
@@ -70,7 +71,8 @@ TEST_CASE("a group of any shipped scenario is renamed with all that refers to it
 
 TEST_CASE("renaming a group leaves zones alone") {
   const auto renamed = [](const std::string& group) {
-    return builder::withGroupRenamed("faults:\n  - crash: zone east and zone in east and east\n", group, "x")
+    return with_edit("faults:\n  - crash: zone east and zone in east and east\n",
+                     [&](YamlNode& root) { builder::renameGroup(root, group, "x"); })
         .value_or("");
   };
   CHECK(renamed("east") == "faults:\n  - crash: zone east and zone in east and x\n");
@@ -149,7 +151,7 @@ TEST_CASE("random drops and offered connections give systems whose requests succ
           system = after(system, system.withLink(link));
     INFO(system.text());
     REQUIRE(system.errors() == std::vector<std::string>());
-    const auto run = runOfText(view::withOverride(system.text(), {}, "run_for", "2s").value());
+    const auto run = runOfText(editing::withSetting(system.text(), {}, "run_for", "2s").value());
     const auto session = run->session();
     CHECK(std::ranges::count(session->file().operations(RecordId{1}, session->last()), "ok",
                              &run_file::Operation::outcome) > 0);
@@ -225,7 +227,7 @@ TEST_CASE("each pattern that fits becomes part of a working system (long)") {
     INFO(id << " gives " << text);
     CHECK(text != system.text());
     // In a shorter run, the requests before a first election would be an outage.
-    const auto run = runOfText(view::withOverride(text, {}, "run_for", "5s").value() +
+    const auto run = runOfText(editing::withSetting(text, {}, "run_for", "5s").value() +
                                "expect: [{ metric: success_rate, of: client, during: 500ms..1s, at_least: 95% }]\n");
     CHECK(verdict_of(run->session()->file().result().value_or(RunResult())) == Verdict::held);
     ++applied;
@@ -295,7 +297,7 @@ TEST_CASE(
       const auto factor = experiment::read_factor(one.path + "=" + one.values);
       if (!factor || one.path.ends_with(".count")) continue;
       const EditedText edited =
-          view::withOverride(system.text(), variant, one.path, drawn(factor->rows, random).front());
+          editing::withSetting(system.text(), variant, one.path, drawn(factor->rows, random).front());
       if (edited && system.newError(*edited).empty()) system = system.with(*edited);
     }
     const std::string kept =

@@ -88,7 +88,7 @@ std::string changedLine(const std::string& path, const std::string& value, const
   return after.substr(line, after.find('\n', line) - line);
 }
 
-std::string valueOf(const std::string& path, const std::string& variant = {}, const editing::Overrides& overrides = {}) {
+std::string valueOf(const std::string& path, const std::string& variant = {}, const Overrides& overrides = {}) {
   Knob knob;
   knob.path = path;
   const auto values = editing::knobValues(kKnobText, {knob}, variant, overrides);

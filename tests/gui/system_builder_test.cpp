@@ -8,6 +8,7 @@
 #include "models/variant_edit.h"
 #include "patterns/registry.h"
 #include "study/builder/system_sketch.h"
+#include "support/yaml_edits.h"
 
 namespace orrery::gui {
 namespace {
@@ -60,7 +61,7 @@ TEST_CASE("the sketch asks for a connection only where one is missing") {
   system.add("app", GENERATE("client", "ambassador", "consumer"));
   CHECK_THAT(builder::adviceFor(system.builder()), Catch::Matchers::StartsWith("app needs a connection"));
   system.take(system.builder().without({builder::ScenarioPart::Type::group, "app"}));
-  system.take(with_yaml_value(system.text, {"system", "web", "workers"}, "calls"));
+  system.take(test::with_value(system.text, {"system", "web", "workers"}, "calls"));
   CHECK_THAT(builder::adviceFor(system.builder()), Catch::Matchers::StartsWith("The system cannot run yet"));
   CHECK_THAT(builder::sketchOf(system.builder(), {900, 400}).summary, Catch::Contains("incomplete"));
 }

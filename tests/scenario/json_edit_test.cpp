@@ -7,22 +7,23 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "support/random_yaml.h"
+#include "support/yaml_edits.h"
 
 namespace orrery {
 namespace {
 
 TEST_CASE("an edit of JSON writes JSON in the layout around it") {
   const std::string line = R"({"a": {"x": "\u00e9", "y": 1.50}})";
-  CHECK(with_yaml_value(line, {"a", "n"}, "{ 404: 5ms, on: [true, none, 'x: y', 007, 2, ~] }").value() ==
+  CHECK(test::with_value(line, {"a", "n"}, "{ 404: 5ms, on: [true, none, 'x: y', 007, 2, ~] }").value() ==
         R"({"a": {"x": "\u00e9", "y": 1.50, "n": { "404": "5ms", "on": [true, "none", "x: y", "007", 2, null] }}})");
   const std::string lines = "{\r\n\t\"a\": 1,\r\n\t\"b\": 2\r\n}\r\n";
-  CHECK(with_yaml_value(lines, {"c"}, "3s").value() == "{\r\n\t\"a\": 1,\r\n\t\"b\": 2,\r\n\t\"c\": \"3s\"\r\n}\r\n");
-  CHECK(with_yaml_entry(lines, {}, 0, {"c", {}, text_node("3")}).value() ==
+  CHECK(test::with_value(lines, {"c"}, "3s").value() == "{\r\n\t\"a\": 1,\r\n\t\"b\": 2,\r\n\t\"c\": \"3s\"\r\n}\r\n");
+  CHECK(with_edit(lines, [](YamlNode& root) { put(root, "c", text_node("3"), "a"); }).value() ==
         "{\r\n\t\"c\": 3,\r\n\t\"a\": 1,\r\n\t\"b\": 2\r\n}\r\n");
-  CHECK(without_yaml_key(lines, {"a"}).value() == "{\r\n\t\"b\": 2\r\n}\r\n");
-  CHECK(without_yaml_key(lines, {"b"}).value() == "{\r\n\t\"a\": 1\r\n}\r\n");
-  CHECK(with_yaml_key(lines, {"b"}, "c").value() == "{\r\n\t\"a\": 1,\r\n\t\"c\": 2\r\n}\r\n");
-  CHECK(with_yaml_item(R"({"a": 1})", "faults", value_node("{ at: 1s }"), ItemStyle::line_per_key).value() ==
+  CHECK(test::without_key(lines, {"a"}).value() == "{\r\n\t\"b\": 2\r\n}\r\n");
+  CHECK(test::without_key(lines, {"b"}).value() == "{\r\n\t\"a\": 1\r\n}\r\n");
+  CHECK(test::with_key(lines, {"b"}, "c").value() == "{\r\n\t\"a\": 1,\r\n\t\"c\": 2\r\n}\r\n");
+  CHECK(with_item(R"({"a": 1})", "faults", value_node("{ at: 1s }")).value() ==
         R"({"a": 1, "faults": [{ "at": "1s" }]})");
 }
 
@@ -36,7 +37,7 @@ TEST_CASE("random edits of JSON give JSON with the wanted values") {
       const YamlPath& path = paths[random.below(paths.size())];
       const std::string value = flow_yaml(random.node(2));
       const bool removes = random.below(3) == 0;
-      const EditedText edited = removes ? without_yaml_key(text, path) : with_yaml_value(text, path, value);
+      const EditedText edited = removes ? test::without_key(text, path) : test::with_value(text, path, value);
       if (!edited) continue;
       CAPTURE(text, value, *edited);
       text = *edited;

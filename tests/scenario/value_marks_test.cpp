@@ -4,6 +4,7 @@
 
 #include "base/text/quoted.h"
 #include "scenario/document/yaml_nodes.h"
+#include "support/yaml_edits.h"
 
 namespace orrery {
 namespace {
@@ -46,7 +47,7 @@ TEST_CASE("replacing any two values removes exactly their marks") {
       std::string text = kMarkedText;
       std::vector<std::string> left = marks;
       for (const std::size_t i : {first, second}) {
-        text = with_yaml_value(text, values[i].path, "9").value();
+        text = test::with_value(text, values[i].path, "9").value();
         std::erase(left, marks[i]);
       }
       CAPTURE(text);
@@ -57,15 +58,15 @@ TEST_CASE("replacing any two values removes exactly their marks") {
 
 TEST_CASE("a new value takes no mark, and a removed one leaves none") {
   const std::string line = "a: { x: 1 }  # assumed\r\n", split = "a: { x: 1,  # assumed\r\n     y: 2 }\r\n";
-  CHECK(with_yaml_value(line, {"a", "y"}, "2").value() == split);
-  CHECK(with_yaml_entry(line, {"a"}, 1, {"y", {}, text_node("2")}).value() == split);
-  CHECK(without_yaml_key(line, {"a", "x"}).value() == "a: {}\r\n");
-  CHECK(without_yaml_key("a: { x: 1, y: 2 } # assumed\n", {"a", "x"}).value() == "a: { y: 2 } # assumed\n");
-  CHECK(with_yaml_value("a: { operation: x } # measured\n", {"a", "operation"}, "z").value() ==
+  CHECK(test::with_value(line, {"a", "y"}, "2").value() == split);
+  CHECK(test::without_key(line, {"a", "x"}).value() == "a: {}\r\n");
+  CHECK(test::without_key("a: { x: 1, y: 2 } # assumed\n", {"a", "x"}).value() == "a: { y: 2 } # assumed\n");
+  CHECK(test::with_value("a: { operation: x } # measured\n", {"a", "operation"}, "z").value() ==
         "a: { operation: z }\n");
   const std::string block = "a:\n  x: 1 # assumed # mine\n  y: 2 # measured\nb: 3\n";
-  CHECK(without_yaml_key(block, {"a"}).value() == "# mine\nb: 3\n");
-  CHECK(with_yaml_value(block, {"a"}, "{ z: 1 }").value() == "# mine\na: { z: 1 }\nb: 3\n");
+  CHECK(test::without_key(block, {"a"}).value() == "# mine\nb: 3\n");
+  CHECK(test::with_value(block, {"a"}, "[z]").value() == "# mine\na: [z]\nb: 3\n");
+  CHECK(test::with_value(block, {"a"}, "{ z: 1 }").value() == "a:\n  z: 1\n  # mine\nb: 3\n");
 }
 
 }  // namespace

@@ -9,12 +9,13 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "support/random_yaml.h"
+#include "support/yaml_edits.h"
 
 namespace orrery {
 namespace {
 
 std::string yaml_with(const std::string& text, const YamlPath& path, const std::string& yaml) {
-  const EditedText edited = yaml.empty() ? without_yaml_key(text, path) : with_yaml_value(text, path, yaml);
+  const EditedText edited = yaml.empty() ? test::without_key(text, path) : test::with_value(text, path, yaml);
   return edited ? *edited : "error: " + edited.error();
 }
 
@@ -32,7 +33,8 @@ TEST_CASE("a key is added at the end of its map, in the map's style") {
 
 TEST_CASE("comments inside a value that is replaced or removed stay") {
   const std::string text = "a:\n  mix: # why\n    get: 9 # reads\n    put: 1 # writes\n  b: 2\n";
-  CHECK(yaml_with(text, {"a", "mix"}, "{ get: 5 }") == "a:\n  # why\n  # reads\n  mix: { get: 5 } # writes\n  b: 2\n");
+  CHECK(yaml_with(text, {"a", "mix"}, "[get]") == "a:\n  # why\n  # reads\n  mix: [get] # writes\n  b: 2\n");
+  CHECK(yaml_with(text, {"a", "mix"}, "{ get: 5 }") == "a:\n  mix: # why\n    get: 5 # reads\n    # writes\n  b: 2\n");
   CHECK(yaml_with(text, {"a", "mix"}, "") == "a:\n  # why\n  # reads\n  # writes\n  b: 2\n");
   CHECK(yaml_with("a: { x: 1, y: 2 } # both", {"a", "x"}, "") == "a: { y: 2 } # both");
   CHECK(yaml_with("a: { x: 1, y: 2 } # both", {"a", "y"}, "") == "a: { x: 1 } # both");
@@ -41,9 +43,10 @@ TEST_CASE("comments inside a value that is replaced or removed stay") {
 TEST_CASE("an edit of a shared value changes no other value") {
   const std::string text = "a: &p { x: 1 } # see *p\nb: *p\nc:\n  <<: *p\n  y: 2\n";
   CHECK(yaml_with(text, {"b", "x"}, "5") == "a: &p { x: 1 } # see *p\nb: { x: 5 }\nc:\n  <<: *p\n  y: 2\n");
-  CHECK(yaml_with(text, {"c", "x"}, "5") == text + "  x: 5\n");
+  const std::string merged = "a: &p { x: 1 }\nsystem:\n  c:\n    <<: *p\n    y: 2\n";
+  CHECK(yaml_with(merged, {"system", "c", "x"}, "5") == merged + "    x: 5\n");
   CHECK(yaml_with(text, {"a", "x"}, "5") == "a: { x: 5 } # see *p\nb: { x: 1 }\nc:\n  <<: { x: 1 }\n  y: 2\n");
-  CHECK_THAT(yaml_with(text, {"c", "x"}, ""), Catch::Matchers::StartsWith("error: c.x cannot be changed on its own"));
+  CHECK(yaml_with(text, {"c", "x"}, "") == "a: &p { x: 1 } # see *p\nb: *p\nc: { y: 2 }\n");
 }
 
 TEST_CASE("any text can be a value, and adds no key") {
@@ -53,7 +56,6 @@ TEST_CASE("any text can be a value, and adds no key") {
   const YamlNode* value = yaml_at(root, {"a", "x"});
   REQUIRE(value != nullptr);
   CHECK(value->text == entered);
-  CHECK_THAT(yaml_with("a: { x: 1 }", {"a", "x"}, "{ y: 1 }, z: { }"), Catch::Matchers::StartsWith("error: "));
 }
 
 TEST_CASE("an edited value has quotes where they are needed") {
@@ -116,7 +118,6 @@ list:
   REQUIRE(paths.size() > 30);
   for (const YamlPath& path : paths)
     for (const std::string value : {"7", "{ k: [1, 2] }", ""}) {
-      if (value.empty() && path.back() == "id") continue;  // it shares its line with the item's dash
       const std::string edited = yaml_with(text, path, value);
       INFO(edited);
       CHECK(std::ranges::count(edited, '#') == std::ranges::count(text, '#'));
@@ -128,15 +129,30 @@ list:
 
 TEST_CASE("an item is appended to a list in any style") {
   const auto appended = [](const std::string& text) {
-    return with_yaml_item(text, "l", value_node("{ a: 1, b: 2 }"), ItemStyle::line_per_key).value_or("error");
+    return with_item(text, "l", value_node("{ a: 1, b: 2 }")).value_or("error");
   };
-  CHECK(appended("x: 1 # one\r\n") == "x: 1 # one\r\n\r\nl:\r\n  - a: 1\r\n    b: 2\r\n");
+  CHECK(appended("x: 1 # one\r\n") == "x: 1 # one\r\n\r\nl:\r\n  - { a: 1, b: 2 }\r\n");
   CHECK(appended("l: none # yet\n") == "l: [{ a: 1, b: 2 }] # yet\n");
   CHECK(appended(R"({"x": 1})") == R"({"x": 1, "l": [{ "a": 1, "b": 2 }]})");
   CHECK(appended(R"({"l": null})") == R"({"l": [{ "a": 1, "b": 2 }]})");
   CHECK(appended("x: &s [1]\nl: *s\n") == "x: &s [1]\nl: [1, { a: 1, b: 2 }]\n");
-  CHECK(appended("l: &s\n  - 1\nx: *s\n") == "l:\n  - 1\n  - a: 1\n    b: 2\nx: [1]\n");
+  CHECK(appended("l: &s\n  - 1\nx: *s\n") == "l:\n  - 1\n  - { a: 1, b: 2 }\nx: [1]\n");
   CHECK(appended("l: text\n") == "error");
+  CHECK(with_item("lesson: 2\nsteps:\n", "steps", value_node("{ a: 1, b: 2 }")).value() ==
+        "lesson: 2\nsteps:\n  - a: 1\n    b: 2\n");
+}
+
+TEST_CASE("items and keys keep their lines when several of them change at once") {
+  const std::string text = "l:\n  - a: 1 # one\n    b: 2\n  - { c: 3 } # three\n  - { d: 4 } # four\nm: 5 # five\n";
+  CHECK(with_edit(text, [](YamlNode& root) {
+          rename_key(root, {"m"}, "n");
+          node_made_at(root, YamlPath{"l", "2", "d"}) = text_node("6");
+          erase_at(root, {"l", "1"});
+          erase_at(root, {"l", "0", "a"});
+        }).value() == "l:\n  # one\n  - b: 2\n  # three\n  - { d: 6 } # four\nn: 5 # five\n");
+  CHECK(with_edit("l:\n  - b: 2\n", [](YamlNode& root) {
+          put(*yaml_at(root, {"l", "0"}), "a", text_node("1"), "b");
+        }).value() == "l:\n  - a: 1\n    b: 2\n");
 }
 
 // The text of each top-level entry, with a numbered comment on each line.
@@ -172,16 +188,15 @@ TEST_CASE("random edits change one value, and keep the other entries and all com
     }
     EditedText edited;
     if (path.size() == 1 && node->is_list()) {
-      const ItemStyle style = random.below(2) == 0 ? ItemStyle::one_line : ItemStyle::line_per_key;
-      edited = with_yaml_item(text, path[0], node->items.emplace_back(random.map(1)), style);
+      edited = with_item(text, path[0], node->items.emplace_back(random.map(1)));
     } else if (parent->is_list() && random.below(2) == 0) {
-      edited = without_yaml_key(text, path);
+      edited = test::without_key(text, path);
       parent->items.erase(parent->items.begin() + std::stoi(path.back()));
     } else if (parent->is_map() && random.below(5) == 0) {
-      edited = with_yaml_key(text, path, "renamed key");
+      edited = test::with_key(text, path, "renamed key");
       parent->find(path.back())->key = "renamed key";
     } else if (parent->is_map() && random.below(3) == 0) {
-      edited = without_yaml_key(text, path);
+      edited = test::without_key(text, path);
       erase(*parent, path.back());
     } else {
       if (node->is_map() && random.below(2) == 0) {
@@ -190,7 +205,7 @@ TEST_CASE("random edits change one value, and keep the other entries and all com
         node = &node->find(path.back())->value;
       }
       *node = random.node(2);
-      edited = with_yaml_value(text, path, flow_yaml(*node));
+      edited = test::with_value(text, path, flow_yaml(*node));
     }
     INFO("seed " << seed << "\n" << text << "\nbecame\n" << (edited ? *edited : edited.error()));
     REQUIRE(edited);

@@ -69,6 +69,20 @@ TEST_CASE("the form of a service has the times of its handlers in place of one t
   CHECK(desk.shows("field/service_time"));
 }
 
+TEST_CASE("the form of a call edits the steps that make it") {
+  EditorDesk desk{std::string(kShop) + R"(  api:
+    kind: service
+    calls: { web: { timeout: 1s } }
+    handles: { get: { steps: [{ call: web, times: 3 }] } }
+)"};
+  desk.editor.open("link/system.api.calls.web");
+  const std::string id = "field/system.api.handles.get.steps.1.times";
+  CHECK(desk.part(id).text == "Times of step 1 in get");
+  desk.editor.enter(id, "5", false);
+  REQUIRE(desk.has_changed());
+  CHECK_THAT(desk.text(), Catch::Contains("[{ call: web, times: 5 }]"));
+}
+
 TEST_CASE("a form refuses a setting without an effect, and removes one that loses its effect") {
   EditorDesk desk{kShop};
   desk.editor.open("group/web");

@@ -130,7 +130,7 @@ Editor::Tools StageBuilder::makeTools() {
     if (!canVary(form, field)) return std::nullopt;
     screens::Part vary =
         screens::button("vary/" + field.path, "Vary…", "Compare several values over many seeds",
-                        later([this, path = qt(form.prefix + field.path)] { emit variationWanted(path); }));
+                        later([this, path = qt(form.pathOf(field.path))] { emit variationWanted(path); }));
     vary.shade = screens::Shade::quiet;
     vary.detail = "Vary " + field.path;
     return vary;
@@ -319,7 +319,7 @@ void StageBuilder::fillFigures(QMenu& menu) {
     const QString name = qt(figure.subject).replace(u'_', u' ');
     const QString label = capitalised(figure.statistic.empty() ? name : tr("%1, %2").arg(name, qt(figure.statistic)));
     const auto draw = [this, label, request = experiment::figure_request(figure)] {
-      take(with_yaml_value(desk_.system().text(), {"show", "claim"}, scalar_yaml(request)), tr("chart: %1").arg(label));
+      take(with_text_at(desk_.system().text(), {"show", "claim"}, request), tr("chart: %1").arg(label));
     };
     list->addAction(label, this, draw)->setToolTip(qt(find_metric(figure.subject)->help));
   }

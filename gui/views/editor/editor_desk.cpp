@@ -68,7 +68,7 @@ WrittenRun writtenInto(QString source, const RunOrder& order) {
   QStringList beside;
   for (const QString& change : order.set) {
     const auto [path, value] = path_and_value(change.toStdString());
-    const EditedText edited = view::withOverride(text, order.variant.toStdString(), path, value);
+    const EditedText edited = editing::withSetting(text, order.variant.toStdString(), path, value);
     text = edited.value_or(text);
     if (!edited) beside << change;
   }

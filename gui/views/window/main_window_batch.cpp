@@ -9,10 +9,10 @@
 #include "models/qt_text.h"
 #include "presenters/branches.h"
 #include "presenters/program_choices.h"
+#include "scenario/editing/overrides.h"
 #include "scenario/migration/migration.h"
 #include "study/experiment/planning/measures.h"
 #include "study/experiment/tuning/tuning_text.h"
-#include "study/moves/overrides.h"
 #include "views/build/stage_builder.h"
 #include "views/challenge/challenge_room.h"
 #include "views/common/failure_note.h"
@@ -122,7 +122,7 @@ void MainWindow::applyLevel(std::size_t level) {
   if (!settings || !desk_->isActive() || desk_->document() != batchDocument_) return openWithOverrides(chosen.scenario);
   const ScenarioDraft& draft = desk_->editor()->draft();
   const std::string before = draft.text().toStdString();
-  const EditedText text = moves::with_overrides(scenario_text_as(before, draft.subject().toStdString()), *settings);
+  const EditedText text = editing::with_overrides(scenario_text_as(before, draft.subject().toStdString()), *settings);
   if (!text) return showFailure(qt(text.error()));
   const QString variant = qt(settings->variant);
   if (*text == before) {
@@ -139,7 +139,7 @@ void MainWindow::applyLevel(std::size_t level) {
 // If the scenario's file has changed since the batch, the stored text opens as a copy.
 void MainWindow::openWithOverrides(const Scenario& stored) {
   const EditedText text =
-      moves::with_overrides(scenario_text_as(stored.source, stored.name), {stored.variant, stored.overrides});
+      editing::with_overrides(scenario_text_as(stored.source, stored.name), {stored.variant, stored.overrides});
   if (!text) return showFailure(qt(text.error()));
   const auto file = read_scenario_text(stored.name);
   openDraft({qt(stored.name), qt(experiment::variant_to_run(stored)), qt(stored.source), qt(*text),

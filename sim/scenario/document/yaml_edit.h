@@ -1,12 +1,10 @@
-// Changes one value of a YAML text, and keeps the rest of the text and all comments. Only the mark of a changed
-// value is removed (value_marks.h).
-//
-// An edit affects no other value: an alias or merged key on the way is written out first, and so are the aliases of an
-// anchor on the way. Every result is parsed and compared with what was intended.
+// An edit is a function that changes a YAML tree. These are its elementary steps, and with_edit() applies it to a text.
 #pragma once
 
-#include <cstdint>
+#include <functional>
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <tl/expected.hpp>
@@ -20,21 +18,27 @@ using YamlPath = std::vector<std::string>;
 // The new text, or one line that says why there is none.
 using EditedText = tl::expected<std::string, std::string>;
 
-// `yaml` is one value on one line. Missing keys are added at the end of their map.
-EditedText with_yaml_value(const std::string& text, const YamlPath& path, const std::string& yaml);
-// Both leave the text as it is if it has no such key. The first also removes an item of a list.
-EditedText without_yaml_key(const std::string& text, const YamlPath& path);
-EditedText with_yaml_key(const std::string& text, const YamlPath& path, const std::string& key);
+inline constexpr std::string_view kNotYaml = "the text is not valid YAML: fix its errors first";
 
-enum class ItemStyle : std::uint8_t { one_line, line_per_key };
-// Appends a map to the list at a top-level key, which is added if it is missing. Inside brackets it takes one line.
-EditedText with_yaml_item(const std::string& text, const std::string& key, const YamlNode& item, ItemStyle style);
-
-// Inserts an entry into the map at `path`, or an item into the list, which ignores the key. It gets this position,
-// from 0 to their number. A long value takes several lines.
-EditedText with_yaml_entry(const std::string& text, const YamlPath& path, std::size_t position, const YamlEntry& entry);
+// Parses the text, edits its tree, and writes that back with with_tree().
+EditedText with_edit(const std::string& text, const std::function<void(YamlNode& root)>& edit);
+// Two frequent edits: one gives a path a single value, and one appends an item to the list at a top-level key.
+EditedText with_text_at(const std::string& text, const YamlPath& path, std::string value);
+EditedText with_item(const std::string& text, const std::string& key, const YamlNode& item);
 
 // Null if there is none.
 const YamlNode* yaml_at(const YamlNode& root, const YamlPath& path);
+YamlNode* yaml_at(YamlNode& root, const YamlPath& path);
+// Missing keys are added at the end of their maps. A single value on the way, or a list without that item, becomes a
+// map.
+YamlNode& node_made_at(YamlNode& root, std::span<const std::string> keys);
+// Removes an entry or an item. False if there is none.
+bool erase_at(YamlNode& root, const YamlPath& path);
+// The same, but the last item of a list takes the list's key with it.
+void erase_item(YamlNode& root, YamlPath path);
+// The entry keeps its position and its comments. False if there is none, or if another entry has the new key.
+bool rename_key(YamlNode& root, const YamlPath& path, const std::string& key);
+// Adds the list if it is missing. False if the key has another kind of value.
+bool append_item(YamlNode& map, std::string_view key, YamlNode item);
 
 }  // namespace orrery

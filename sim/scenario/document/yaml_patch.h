@@ -1,4 +1,4 @@
-// Edits a scenario's text until it has a given tree. Only what differs is touched, so comments and layout remain.
+// The one writer of edits. It changes a text until it has a given tree, and touches only what differs.
 #pragma once
 
 #include <string>
@@ -10,6 +10,8 @@ namespace orrery {
 // The order of keys counts where it can affect a run, as that of groups and calls does. `path` leads to both nodes.
 bool is_same_tree(const YamlNode& a, const YamlNode& b, const YamlPath& path = {});
 
+// Keeps the layout and all comments, except for the marks of changed values (value_marks.h). An entry or item of `root`
+// that still has its place in the text keeps its lines, even under another key. JSON stays JSON.
 EditedText with_tree(const std::string& text, const YamlNode& root);
 
 }  // namespace orrery

@@ -5,6 +5,7 @@
 
 #include "base/text/quoted.h"
 #include "patterns/registry.h"
+#include "scenario/document/value_marks.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/editing/setting_field.h"
@@ -18,17 +19,6 @@
 namespace orrery::editing {
 
 namespace {
-
-// The position of the variant in the list, and what it sets.
-std::pair<std::size_t, std::vector<YamlEntry>> settingsOfVariant(const YamlNode& root, const std::string& variant) {
-  const YamlNode* variants = yaml_at(root, {"variants"});
-  for (std::size_t i = 0; variants != nullptr && i < variants->items.size(); ++i) {
-    const YamlEntry* id = variants->items[i].find("id");
-    const YamlEntry* set = variants->items[i].find("set");
-    if (id != nullptr && set != nullptr && id->value.text == variant) return {i, set->value.entries};
-  }
-  return {};
-}
 
 // The innermost optional part that the path leads through and that is not there; empty where there is none.
 std::string missingPart(const YamlNode& root, const std::vector<std::string>& keys) {
@@ -44,8 +34,9 @@ std::string missingPart(const YamlNode& root, const std::vector<std::string>& ke
 }
 
 // Also of what a form can change but an override cannot.
-tl::expected<Setting, SettingError> editableSetting(const YamlNode& root, std::string_view path) {
-  auto setting = find_setting(root, path);
+tl::expected<Setting, SettingError> editableSetting(const YamlNode& root, std::string_view path,
+                                                    const YamlNode* value = nullptr) {
+  auto setting = find_setting(root, path, path.starts_with("faults.") ? value : nullptr);
   const YamlPath keys = keys_from_path(path);
   const bool isNewCall = keys.size() == 4 && keys[0] == "system" && keys[2] == "calls";
   if (setting || !(isNewCall || path == "title" || path == "story")) return setting;
@@ -59,19 +50,29 @@ struct SettingHolder {
   YamlPath inFile{"system"}, keys{"system"};
 };
 
-// The text after a change of a group that is written as a manifest. No value if the declared keys take the change.
-std::optional<EditedText> withManifestChanged(const std::string& text, const SettingHolder& holder,
-                                              const Setting& setting, const std::string& yaml) {
-  YamlNode file = parse_map(text).value_or(empty_map()), alone = empty_map();
-  const std::optional<YamlNode> given = parse_map("value: " + yaml);
-  const YamlNode* old = yaml_at(file, holder.inFile);
-  if (!given || old == nullptr || !old->is_map()) return std::nullopt;
-  node_made_at(alone, holder.keys) = *old;
+// Changes a group that is written as a manifest. False if the declared keys take the change.
+bool changeManifest(YamlNode& file, const SettingHolder& holder, const Setting& setting, const YamlNode* value) {
+  YamlNode alone = empty_map();
+  YamlNode* held = yaml_at(file, holder.inFile);
+  if (held == nullptr || !held->is_map()) return false;
+  node_made_at(alone, holder.keys) = *held;
   const std::string path = fmt::format("{}", fmt::join(setting.keys.begin() + 2, setting.keys.end(), "."));
-  const YamlNode* value = yaml.empty() ? nullptr : child(*given, "value");
-  if (!change_manifest(alone.find("system")->value, setting.keys[1], path, value)) return std::nullopt;
-  node_made_at(file, holder.inFile) = node_made_at(alone, holder.keys);
-  return with_tree(text, file);
+  if (!change_manifest(alone.find("system")->value, setting.keys[1], path, value)) return false;
+  *held = node_made_at(alone, holder.keys);
+  return true;
+}
+
+std::optional<YamlNode> parsedValue(const std::string& yaml) {
+  const std::optional<YamlNode> map = parse_map("value: " + yaml);
+  return map && map->entries.size() == 1 ? std::optional(map->entries.front().value) : std::nullopt;
+}
+
+// Whether the keys can be added without replacing a value.
+bool hasRoomFor(const YamlNode& file, YamlPath keys) {
+  if (yaml_at(file, keys) != nullptr) return true;
+  while (yaml_at(file, keys) == nullptr) keys.pop_back();
+  const YamlNode& last = *yaml_at(file, keys);
+  return last.is_map() || last.is_none() || last.kind == YamlNode::Kind::nothing;
 }
 
 }  // namespace
@@ -89,11 +90,7 @@ YamlPath withPositions(const YamlNode& root, YamlPath keys) {
 std::optional<YamlNode> treeOf(const std::string& text, const std::string& variant) {
   std::optional<YamlNode> root = parse_map(text);
   if (root && migration::is_format_1(*root)) root = parse_map(migration::editable_text(text));
-  if (!root) return root;
-  for (const YamlEntry& change : settingsOfVariant(*root, variant).second)
-    if (const auto setting = find_setting(*root, change.key, &change.value))
-      apply_setting(*root, *setting, change.value);
-  return root;
+  return root ? std::optional(tree_as_run(*std::move(root), variant)) : root;
 }
 
 const NodeKind* kindOfGroup(const YamlNode& root, const std::string& group) {
@@ -120,10 +117,7 @@ std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const 
                                                  const std::string& variant, const Overrides& overrides) {
   std::optional<YamlNode> root = treeOf(text, variant);
   if (!root) return std::nullopt;
-  for (const auto& [path, value] : overrides) {
-    const YamlNode node = value_node(value);
-    if (const auto setting = find_setting(*root, path, &node)) apply_setting(*root, *setting, node);
-  }
+  root = tree_as_run(*std::move(root), {}, overrides);
   std::vector<KnobValue> out;
   for (const Knob& knob : knobs) {
     KnobValue one{knob, nullptr, {}, false, {}};
@@ -139,27 +133,28 @@ std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const 
   return out;
 }
 
-EditedText withSetting(const std::string& source, const std::string& variant, std::string_view path,
-                       const std::string& yaml) {
-  const std::string text = migration::editable_text(source);
-  const std::optional<YamlNode> file = parse_map(text), root = treeOf(text, variant);
-  if (!file || !root) return tl::unexpected(std::string("the text is not valid YAML: fix its errors first"));
-  const auto setting = editableSetting(*root, path);
+tl::expected<YamlPath, std::string> setSetting(YamlNode& file, const std::string& variant, std::string_view path,
+                                               const std::string& yaml) {
+  const YamlNode root = tree_as_run(file, variant), given = parsedValue(yaml).value_or(YamlNode());
+  const auto setting = editableSetting(root, path, &given);
   if (!setting) return tl::unexpected(setting.error().text);
+  if (setting->adds_fault) {
+    apply_setting(file, *setting, given);
+    return withPositions(file, setting->keys);
+  }
   std::string value = yaml.empty() ? yaml : setting->spelling.to_file(yaml);
   if (const Setting::Argument& argument = setting->argument; argument.of != nullptr) {
     const auto whole = with_argument(*argument.of, argument.current, argument.path, yaml);
     if (!whole) return tl::unexpected(whole.error());
     value = *whole;
   }
-  EditedText edited = text;
-  YamlPath keys = withPositions(*file, setting->keys);
+  YamlPath keys = withPositions(file, setting->keys);
   std::optional<SettingHolder> holder = SettingHolder();
-  const std::string declared = spell_path(*root, path).declared;
-  const auto [position, changes] = settingsOfVariant(*file, variant);
-  for (const YamlEntry& change : changes) {
-    const std::string set = spell_path(*root, change.key).declared;
-    const YamlPath inVariant{"variants", std::to_string(position), "set", change.key};
+  const std::string declared = spell_path(root, path).declared;
+  const YamlNode* own = variant_set(file, variant);
+  for (const YamlEntry& change : own != nullptr ? own->entries : std::vector<YamlEntry>()) {
+    const std::string set = spell_path(root, change.key).declared;
+    const YamlPath inVariant = withPositions(file, {"variants", variant, "set", change.key});
     if (set == declared) {
       // Without its entry the variant would have the file's value, not the default.
       const std::string_view fallback = setting->parameter != nullptr ? setting->parameter->default_text : "";
@@ -170,15 +165,47 @@ EditedText withSetting(const std::string& source, const std::string& variant, st
     } else if (declared.starts_with(set + ".")) {
       holder = {inVariant, keys_from_path(set)};
       keys = inVariant;
-      keys.insert(keys.end(), setting->keys.begin() + std::ssize(keys_from_path(set)), setting->keys.end());
-    } else if (set.starts_with(declared + ".") && edited) {
-      edited = without_yaml_key(*edited, inVariant);
+      std::ranges::copy(
+          withPositions(change.value, {setting->keys.begin() + std::ssize(holder->keys), setting->keys.end()}),
+          std::back_inserter(keys));
+    } else if (set.starts_with(declared + ".")) {
+      erase_at(file, inVariant);
     }
   }
-  if (!edited) return edited;
-  if (may_be_in_manifest(*setting) && holder)
-    if (auto changed = withManifestChanged(*edited, *holder, *setting, value)) return *std::move(changed);
-  return value.empty() ? without_yaml_key(*edited, keys) : with_yaml_value(*edited, keys, value);
+  const std::optional<YamlNode> node = parsedValue(value);
+  if (!node) return tl::unexpected(fmt::format("{}: '{}' is not one YAML value", keys.back(), value));
+  if (may_be_in_manifest(*setting) && holder &&
+      changeManifest(file, *holder, *setting, value.empty() ? nullptr : &*node))
+    return keys;
+  if (value.empty())
+    erase_at(file, keys);
+  else if (hasRoomFor(file, keys))
+    node_made_at(file, keys) = *node;
+  else
+    return tl::unexpected(fmt::format("{} cannot be added: its parent is not a map", fmt::join(keys, ".")));
+  return keys;
+}
+
+EditedText withSettings(const std::string& text, const std::string& variant, const Overrides& changes) {
+  if (changes.empty()) return text;
+  const std::string current = migration::editable_text(text);
+  std::optional<YamlNode> file = parse_map(current);
+  if (!file) return tl::unexpected(std::string(kNotYaml));
+  std::vector<YamlPath> confirmed;
+  for (const auto& [path, yaml] : changes) {
+    const auto keys = setSetting(*file, variant, path, yaml);
+    if (!keys) return tl::unexpected(keys.error());
+    if (const YamlNode* node = yaml_at(*file, *keys); node != nullptr && node->is_text()) confirmed.push_back(*keys);
+  }
+  EditedText edited = with_tree(current, *file);
+  for (const YamlPath& keys : confirmed)
+    if (edited) edited = without_mark(*edited, keys);
+  return edited;
+}
+
+EditedText withSetting(const std::string& text, const std::string& variant, std::string_view path,
+                       const std::string& yaml) {
+  return withSettings(text, variant, {{std::string(path), yaml}});
 }
 
 }  // namespace orrery::editing

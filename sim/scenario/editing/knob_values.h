@@ -4,11 +4,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "base/core/parameters.h"
 #include "scenario/document/yaml_edit.h"
+#include "scenario/language/settings.h"
 #include "scenario/scenario.h"
 
 namespace orrery::editing {
@@ -20,8 +20,6 @@ struct KnobValue {
   bool isGiven = false;                  // by the text; otherwise it is the parameter's default
   std::string missing;                   // what it is a part of and the scenario does without: "breaker"; or empty
 };
-
-using Overrides = std::vector<std::pair<std::string, std::string>>;
 
 // Of the text with a variant (empty: none) and overrides applied to it. Nothing where it is no YAML that can be read.
 std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const std::vector<Knob>& knobs,
@@ -36,8 +34,13 @@ const NodeKind* kindOfGroup(const YamlNode& root, const std::string& group);
 // The value that the tree gives the setting, under whichever spelling.
 std::optional<std::string> givenValue(const YamlNode& root, std::string_view path);
 
-// The text in which the setting has the value `yaml`, or its default if that is empty. The change is made in the
-// variant if the variant decides the setting. `path` may also be the title, the story or a new call.
+// Gives the setting the value `yaml`, or its default if that is empty, and returns the changed node's path. The change
+// is made in the variant if the variant decides the setting. `path` may also be the title, the story, a new call or a
+// new fault. After an error, the file is to be dropped.
+tl::expected<YamlPath, std::string> setSetting(YamlNode& file, const std::string& variant, std::string_view path,
+                                               const std::string& yaml);
+// That edit for each path and value in turn. Repeating a value confirms it, and so removes its mark.
+EditedText withSettings(const std::string& text, const std::string& variant, const Overrides& changes);
 EditedText withSetting(const std::string& text, const std::string& variant, std::string_view path,
                        const std::string& yaml);
 

@@ -8,9 +8,7 @@
 #include "base/input/input_report.h"
 #include "parts/clients/arrivals.h"
 #include "parts/kit/setting_condition.h"
-#include "scenario/document/yaml_writer.h"
 #include "scenario/editing/knob_values.h"
-#include "scenario/language/setting_argument.h"
 
 namespace orrery::editing {
 namespace {
@@ -63,21 +61,7 @@ LoadLevel loadLevelOf(const Scenario& scenario, double factor) {
 }
 
 EditedText withLoadScaled(const Scenario& scenario, double factor) {
-  EditedText text = scenario.source;
-  for (const Group& group : scenario.groups) {
-    const Parameter* arrivals = arrivalsOf(group);
-    if (arrivals == nullptr || factor == 1) continue;
-    const ParameterValues& arguments = *group.values.form(arrivals->path).arguments;
-    EditedText value = std::string(group.values.text(arrivals->path));
-    for (const Parameter& argument : arguments.declared())
-      if (const std::string scaled = scaledArgument(arguments, argument, factor); value && !scaled.empty())
-        value = with_argument(*arrivals, *value, argument.path, scaled);
-    if (!value) return value;
-    const std::string path = fmt::format("system.{}.{}", group.name, arrivals->path);
-    text = withSetting(*text, scenario.variant, path, scalar_yaml(*value));
-    if (!text) break;
-  }
-  return text;
+  return withSettings(scenario.source, scenario.variant, loadOverrides(scenario, factor));
 }
 
 std::vector<std::pair<std::string, std::string>> loadOverrides(const Scenario& scenario, double factor) {

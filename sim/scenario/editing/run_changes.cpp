@@ -37,17 +37,7 @@ std::string variantWords(const Scenario& scenario) {
 }
 
 YamlNode treeAsRun(const Scenario& scenario) {
-  YamlNode root = parse_map(scenario.source).value_or(empty_map());
-  const auto apply = [&](const std::string& path, const YamlNode& value) {
-    if (const auto setting = find_setting(root, path, &value)) apply_setting(root, *setting, value);
-  };
-  YamlNode ofVariant = empty_map();
-  for (const YamlNode* variant : items_at(root, "variants"))
-    if (const YamlNode* set = child(*variant, "set"); set != nullptr && text_at(*variant, "id") == scenario.variant)
-      ofVariant = *set;
-  for (const YamlEntry& entry : ofVariant.entries) apply(entry.key, entry.value);
-  for (const auto& [path, value] : scenario.overrides) apply(path, value_node(value));
-  return root;
+  return tree_as_run(parse_map(scenario.source).value_or(empty_map()), scenario.variant, scenario.overrides);
 }
 
 // With the values that presets and `call_defaults` supply.

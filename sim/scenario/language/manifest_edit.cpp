@@ -12,6 +12,7 @@
 #include "base/core/value_text.h"
 #include "base/text/words.h"
 #include "parts/deployment/deployment_settings.h"
+#include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/left_out.h"
@@ -234,16 +235,6 @@ bool change_manifest(YamlNode& system, const std::string& group, const std::stri
   if (path == "deployment" && has_replicas(*value)) erase(system.find(group)->value, "count");
   node_made_at(system, declared_keys(group, path)) = *value;
   return true;
-}
-
-YamlNode& node_made_at(YamlNode& root, std::span<const std::string> keys) {
-  YamlNode* node = &root;
-  for (const std::string& key : keys) {
-    if (!node->is_list() && !node->is_map()) *node = empty_map();
-    if (node->is_map() && node->find(key) == nullptr) put(*node, key, empty_map());
-    node = node->is_list() ? &node->items[std::stoul(key)] : &node->find(key)->value;
-  }
-  return *node;
 }
 
 bool has_replicas(const YamlNode& deployment) {

@@ -1,7 +1,6 @@
 // Changes a setting of a group that is written as a Kubernetes manifest, and keeps all other keys.
 #pragma once
 
-#include <span>
 #include <string>
 
 #include "scenario/document/yaml_tree.h"
@@ -13,9 +12,6 @@ namespace orrery {
 // it, unless Kubernetes would refuse the value. Returns false, and changes nothing, if the value simply belongs at the
 // declared keys.
 bool change_manifest(YamlNode& system, const std::string& group, const std::string& path, const YamlNode* value);
-
-// The node at these keys, where the key of an item is its position from 0. Missing maps are made on the way.
-YamlNode& node_made_at(YamlNode& root, std::span<const std::string> keys);
 
 // Whether a group with this `deployment` would get its `count` from there.
 bool has_replicas(const YamlNode& deployment);

@@ -13,6 +13,7 @@
 #include "engine/faults/nemesis.h"
 #include "parts/calls/policies.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/read_faults.h"
 #include "scenario/language/apply_presets.h"
@@ -462,6 +463,29 @@ void apply_setting(YamlNode& root, const Setting& setting, YamlNode value) {
     give_id(value, last);
   const Place place = value.place;
   *step(*node, last, place) = std::move(value);
+}
+
+tl::expected<void, SettingError> set_path(YamlNode& root, std::string_view path, YamlNode value) {
+  const auto setting = find_setting(root, path, &value);
+  if (!setting) return tl::unexpected(setting.error());
+  apply_setting(root, *setting, std::move(value));
+  return {};
+}
+
+YamlNode* variant_set(YamlNode& file, std::string_view variant) {
+  if (YamlEntry* variants = file.find("variants"); variants != nullptr && !variant.empty())
+    for (YamlNode& one : variants->value.items)
+      if (text_at(one, "id") == variant) return yaml_at(one, {"set"});
+  return nullptr;
+}
+
+YamlNode tree_as_run(YamlNode file, std::string_view variant, const Overrides& overrides) {
+  // A copy, because a setting can move the entries of the file.
+  const YamlNode* set = variant_set(file, variant);
+  for (const YamlEntry& change : set != nullptr ? set->entries : std::vector<YamlEntry>())
+    std::ignore = set_path(file, change.key, change.value);
+  for (const auto& [path, value] : overrides) std::ignore = set_path(file, path, value_node(value));
+  return file;
 }
 
 void drop_lost_knobs(YamlNode& root, const YamlNode& before) {

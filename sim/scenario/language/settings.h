@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <tl/expected.hpp>
@@ -49,6 +50,16 @@ tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::stri
 // Puts the value there, or takes away what is optional when the value is `none`. The keys on the way that the file does
 // not have are made, with the value's place.
 void apply_setting(YamlNode& root, const Setting& setting, YamlNode value);
+
+// Both steps in one. After an error, the tree is unchanged.
+tl::expected<void, SettingError> set_path(YamlNode& root, std::string_view path, YamlNode value);
+
+using Overrides = std::vector<std::pair<std::string, std::string>>;  // path and value, as in --set
+
+// The map `set` of the variant with this id. Null if there is none, as for the empty id.
+YamlNode* variant_set(YamlNode& file, std::string_view variant);
+// The file's tree after the variant's settings and then the overrides. It skips a path that names nothing.
+YamlNode tree_as_run(YamlNode file, std::string_view variant, const Overrides& overrides = {});
 
 // Removes the knobs of the groups, calls and faults that `before` has, but that settings have since taken away.
 void drop_lost_knobs(YamlNode& root, const YamlNode& before);

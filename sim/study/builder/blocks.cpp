@@ -4,7 +4,6 @@
 
 #include "base/text/ascii.h"
 #include "patterns/registry.h"
-#include "scenario/document/yaml_writer.h"
 
 namespace orrery::builder {
 
@@ -31,7 +30,7 @@ std::vector<Block> mainGroupBlocks() {
 EditedText withDuplicate(const SystemBuilder& system, const std::string& group) {
   const YamlNode* original = yaml_at(system.root(), {"system", group});
   if (original == nullptr) return tl::unexpected(fmt::format("There is no group {}.", group));
-  return with_yaml_value(system.text(), {"system", system.freeName(group)}, flow_yaml(*original));
+  return system.withEntries({{system.freeName(group), {}, *original}});
 }
 
 EditedText withBlock(const SystemBuilder& system, const Block& block, const ScenarioPart& droppedOn) {

@@ -79,9 +79,10 @@ EditedText withCardsKept(const std::string& before, const std::string& edited, C
   const YamlNode root = parse_map(edited).value_or(empty_map());
   const CardGraph old = cardGraphOf(parse_map(before).value_or(empty_map())), graph = cardGraphOf(root);
   if (old == graph) return edited;
-  EditedText text = edited;
-  for (const std::string& group : old.groups)
-    if (text && !graph.has(group)) text = without_yaml_key(*text, {"show", "places", group});
+  EditedText text = with_edit(edited, [&](YamlNode& file) {
+    for (const std::string& group : old.groups)
+      if (!graph.has(group)) erase_at(file, {"show", "places", group});
+  });
   std::erase_if(shown, [&](const auto& card) { return !graph.has(card.first); });
   // The picture may be older than the text.
   for (const std::string& group : graph.groups)

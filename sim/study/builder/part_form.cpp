@@ -5,11 +5,14 @@
 #include <fmt/format.h>
 
 #include "base/core/value_text.h"
+#include "base/input/data_files.h"
 #include "base/text/quoted.h"
 #include "base/text/replace.h"
 #include "parts/calls/policies.h"
+#include "parts/kit/steps.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/editing/handlers.h"
 #include "scenario/editing/knob_values.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/faults/read_faults.h"
@@ -24,8 +27,7 @@ namespace {
 constexpr std::string_view kMainPolicies[] = {"timeout", "retry",       "retry.max_attempts",   "retry.backoff",
                                               "breaker", "breaker.per", "breaker.failure_rate", "breaker.wait_open"};
 
-void readValue(const YamlNode& root, const std::string& prefix, editing::SettingField& field) {
-  const std::string path = prefix + field.path;
+void readValue(const YamlNode& root, const std::string& path, editing::SettingField& field) {
   // A product's preset and `call_defaults` change the defaults.
   const auto setting = find_setting(root, path);
   if (setting && setting->parameter != nullptr) field.parameter.default_text = setting->parameter->default_text;
@@ -39,7 +41,7 @@ void readValue(const YamlNode& root, const std::string& prefix, editing::Setting
 // The main fields are the named ones, in that order, and then those that the scenario gives a value.
 void finishForm(PartForm& form, const YamlNode& root, std::span<const std::string_view> main) {
   for (editing::SettingField& field : form.fields) {
-    if (field.value.empty()) readValue(root, form.prefix, field);
+    if (field.value.empty()) readValue(root, form.pathOf(field.path), field);
     field.isMain = field.parameter.type != ParameterType::group_name &&
                    (!field.value.empty() || std::ranges::count(main, field.path) > 0);
   }
@@ -62,8 +64,29 @@ PartForm scenarioForm(const YamlNode& root) {
   return form;
 }
 
+// "operation of step 2.1 in GET /cart"
+void addStepField(PartForm& form, const std::string& prefix, const editing::HandlerStep& step, std::string_view key) {
+  editing::SettingField& field = form.fields.emplace_back(editing::fieldOf(
+      language::step.find(key)->parameter,
+      fmt::format("{}handles.{}.{}.", prefix, path_key_text(step.handler), path_from_keys(step.keys))));
+  std::string number;
+  for (std::size_t i = 1; i < step.keys.size(); i += 2) number += (i > 1 ? "." : "") + step.keys[i];
+  field.label = fmt::format("{} of step {} in {}", replaced_all(key, "_", " "), number, step.handler);
+}
+
 // Each handler can have a time and an error rate of its own, which replace those of the group.
-void addHandlerFields(PartForm& form, const YamlNode& handles) {
+// The group's field is left out if nothing takes its value, unless that value is given and so has to be removed.
+void addHandlerFields(PartForm& form, const YamlNode& root, const std::string& group, const YamlNode& handles) {
+  const GroupSpec spec = specIn(root, group);
+  const auto isHandled = [&](Name operation) { return handles.find(operation.text()) != nullptr; };
+  const bool handlesAll =
+      isHandled(steps::kOther) || (spec.kind->server && !handles.entries.empty() &&
+                                   std::ranges::all_of(operations_of(*spec.kind, spec.values), isHandled));
+  std::erase_if(form.fields, [&](const editing::SettingField& field) {
+    const auto setsOwn = [&](const YamlEntry& handler) { return handler.value.find(field.path) != nullptr; };
+    return handlesAll && language::handler.find(field.path) != nullptr &&
+           std::ranges::all_of(handles.entries, setsOwn) && !editing::givenValue(root, form.pathOf(field.path));
+  });
   for (const YamlEntry& handler : handles.entries)
     for (const auto& [key, label] :
          {std::pair("service_time", "service time"), std::pair("error_rate", "error rate")}) {
@@ -71,6 +94,23 @@ void addHandlerFields(PartForm& form, const YamlNode& handles) {
           language::handler.find(key)->parameter, fmt::format("handles.{}.", path_key_text(handler.key))));
       field.label = fmt::format("{} of {}", label, handler.key);
     }
+  for (const editing::HandlerStep& step : editing::stepsOf(handles))
+    for (const std::string_view key : {"work", "delay", "error_rate"})
+      if (step.target.empty() && step.node->find(key) != nullptr) addStepField(form, "", step, key);
+}
+
+// A call's `operation` and `times` are only the defaults of its steps. They are left out if no step takes them.
+void addFieldsOfCallSteps(PartForm& form, const YamlNode& root, const GroupLink& call, const YamlNode& handles) {
+  std::vector<editing::HandlerStep> steps = editing::stepsOf(handles);
+  std::erase_if(steps, [&](const editing::HandlerStep& step) { return step.target != call.to; });
+  std::erase_if(form.fields, [&](const editing::SettingField& field) {
+    const auto setsOwn = [&](const editing::HandlerStep& step) { return step.node->find(field.path) != nullptr; };
+    return (field.path == "operation" || field.path == "times") && !steps.empty() &&
+           std::ranges::all_of(steps, setsOwn) && !editing::givenValue(root, form.pathOf(field.path));
+  });
+  for (const editing::HandlerStep& step : steps)
+    for (const std::string_view key : {"operation", "times", "at_once", "chance", "delay"})
+      if (step.node->is_map()) addStepField(form, fmt::format("system.{}.", call.from), step, key);
 }
 
 PartForm groupForm(const YamlNode& root, const std::string& group) {
@@ -84,7 +124,7 @@ PartForm groupForm(const YamlNode& root, const std::string& group) {
         (key.name() != "count" || !kind->is_single))
       form.fields.push_back(editing::fieldOf(key.parameter));
   if (const YamlNode* handles = yaml_at(root, {"system", group, "handles"}); handles != nullptr && has_steps(*kind))
-    addHandlerFields(form, *handles);
+    addHandlerFields(form, root, group, *handles);
   std::vector<std::string_view> main{kNameField, "count"};
   main.insert(main.end(), kind->main_settings.begin(), kind->main_settings.end());
   if (const auto time = std::ranges::find(main, "service_time"); time != main.end()) main.insert(time + 1, "handles");
@@ -98,6 +138,8 @@ PartForm linkForm(const YamlNode& root, const GroupLink& link) {
   if (link.setting.empty()) {
     form.prefix = link.path() + ".";
     for (const Parameter& policy : call_policies) form.fields.push_back(editing::fieldOf(policy));
+    if (const YamlNode* handles = yaml_at(root, {"system", link.from, "handles"}))
+      addFieldsOfCallSteps(form, root, link, *handles);
     finishForm(form, root, kMainPolicies);
   } else {
     form.prefix = fmt::format("system.{}.", link.from);
@@ -177,6 +219,16 @@ PartForm formOf(const YamlNode& root, const ScenarioPart& part) {
     case expectation: return expectationForm(root, part.name);
   }
   return {};
+}
+
+GroupSpec specIn(const YamlNode& root, const std::string& group, const std::string& directory) {
+  const NodeKind* kind = editing::kindOfGroup(root, group);
+  GroupSpec spec{group, kind, ParameterValues(*kind->parameters)};
+  for (const Parameter& parameter : kind->parameters->own())
+    if (parameter.type != ParameterType::section)
+      if (const auto value = editing::givenValue(root, fmt::format("system.{}.{}", group, parameter.path)))
+        std::ignore = spec.values.set(parameter.path, *value, DataFiles(directory));
+  return spec;
 }
 
 bool hasLeader(const YamlNode& root, const std::string& group) {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "parts/kit/node_kind.h"
 #include "scenario/document/yaml_edit.h"
 #include "scenario/editing/setting_field.h"
 
@@ -32,6 +33,9 @@ struct PartForm {
   std::string title = {}, subtitle = {};
   std::string prefix = {};                         // of the fields' paths as settings: "system.web."
   std::vector<editing::SettingField> fields = {};  // the main ones first; none if the scenario has no such part
+
+  // The setting behind a field. The form of a call also has fields of the caller's steps, whose paths are complete.
+  std::string pathOf(const std::string& field) const { return field.starts_with("system.") ? field : prefix + field; }
 };
 
 // The path of the field that renames a group.
@@ -39,6 +43,8 @@ inline constexpr std::string_view kNameField = "name";
 
 // `root` has the settings of the variant, as from treeOf().
 PartForm formOf(const YamlNode& root, const ScenarioPart& part);
+// With the values that are valid by themselves. The group's kind must be known. Input files are in `directory`.
+GroupSpec specIn(const YamlNode& root, const std::string& group, const std::string& directory = ".");
 // One instance of the group takes the writes, and the others redirect their callers to it.
 bool hasLeader(const YamlNode& root, const std::string& group);
 // The value of an optional section that is switched on.

@@ -88,7 +88,7 @@ PatternChoices choicesOfMove(const SystemBuilder& system, const moves::Move& mov
       choices.push_back({group.name, change.detail,
                          fmt::format("Added {}. Drawback: {}.", change.detail, move.drawback),
                          [overrides = change.overrides](const SystemBuilder& to) {
-                           return moves::with_overrides(to.source(), {to.variant(), overrides});
+                           return editing::with_overrides(to.source(), {to.variant(), overrides});
                          },
                          call != nullptr ? call->to->name : ""});
   };

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "parts/kit/carried.h"
+#include "parts/kit/steps.h"
 #include "scenario/checks/check_carried.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/editing/knob_values.h"
@@ -51,13 +52,12 @@ bool carriesReads(const SystemBuilder& system, const GroupLink& link) {
          limit_objection(caller).empty() && (!is_proxy(*caller.kind) || callsOfGroup(system, link.from).size() == 1);
 }
 
-EditedText withReadsRouted(const SystemBuilder& system, const GroupLink& link, std::string text) {
+Overrides readsRouted(const SystemBuilder& system, const GroupLink& link) {
   const NodeKind* kind = system.kindOf(link.from);
-  if (!link.setting.empty() || kind == nullptr || system.kindOf(link.to) == nullptr) return text;
-  EditedText edited = std::move(text);
-  const auto set = [&](const std::string& path, std::string_view value) {
-    if (edited) edited = editing::withSetting(*edited, system.variant(), path, std::string(value));
-  };
+  if (!link.setting.empty() || kind == nullptr || system.kindOf(link.to) == nullptr || hasSteps(system, link.from))
+    return {};
+  Overrides edited;
+  const auto set = [&](const std::string& path, std::string_view value) { edited.emplace_back(path, value); };
   std::vector<GroupLink> calls = callsOfGroup(system, link.from);
   if (carriesReads(system, link)) set(link.path() + ".carries", kReads);
   if (isCallToView(system, link) && !kind->server) {
@@ -86,18 +86,40 @@ EditedText withReadsRouted(const SystemBuilder& system, const GroupLink& link, s
   return edited;
 }
 
-EditedText withReadsRestored(const SystemBuilder& system, const GroupLink& link, std::string text) {
+Overrides readsRestored(const SystemBuilder& system, const GroupLink& link) {
   const std::vector<GroupLink> calls = callsOfGroup(system, link.from);
   const auto carries = [&](const GroupLink& call, std::string_view item) {
     return policyOfCall(system, call, "carries") == item;
   };
   if (!isCallToView(system, link) || !carries(link, kReads) ||
       std::ranges::count_if(calls, [&](const GroupLink& call) { return carries(call, kReads); }) > 1)
-    return text;
+    return {};
   for (const GroupLink& call : calls)
     if (std::set<std::string> visited; carries(call, kWrites) && leadsToStore(system, call.to, visited))
-      return editing::withSetting(text, system.variant(), call.path() + ".carries", {});
-  return text;
+      return {{call.path() + ".carries", ""}};
+  return {};
+}
+
+std::vector<std::string> acceptedOperations(const SystemBuilder& system, const std::string& group) {
+  std::vector<std::string> names;
+  std::set<std::string> visited;
+  // A group without data and handlers passes its requests on.
+  for (std::string at = group; names.empty() && system.kindOf(at) != nullptr && visited.insert(at).second;) {
+    const NodeKind& kind = *system.kindOf(at);
+    if (is_broker(kind)) break;
+    if (is_view(kind)) return {"get"};
+    const std::vector<GroupLink> calls = callsOfGroup(system, at);
+    for (const Name operation : operations_of(kind, system.specOf(at).values)) names.emplace_back(operation.text());
+    if (const YamlNode* handles = yaml_at(system.root(), {"system", at, "handles"});
+        handles != nullptr && names.empty()) {
+      if (handles->find(steps::kOther.text()) != nullptr) break;
+      for (const YamlEntry& handler : handles->entries) names.push_back(handler.key);
+    }
+    if (calls.empty() || !policyOfCall(system, calls.front(), "operation").empty()) break;
+    at = calls.front().to;
+  }
+  std::ranges::stable_partition(names, [](const std::string& name) { return name == "get"; });
+  return names;
 }
 
 }  // namespace orrery::builder

@@ -5,7 +5,6 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/editing/knob_values.h"
-#include "study/builder/references.h"
 
 namespace orrery::builder {
 
@@ -58,14 +57,14 @@ EditedText withRedesign(const SystemBuilder& system, const Redesign& redesign, c
   yaml = replaced_all(yaml, "COPY", flow_yaml(*yaml_at(system.root(), {"system", call.to})));
   const std::vector<YamlEntry> entries = parse_map(yaml).value_or(empty_map()).entries;
   if (entries.empty()) return tl::unexpected(std::string("fix the errors in the text first"));
-  EditedText text = system.text();
-  for (const YamlEntry& entry : entries)
-    if (text) text = with_yaml_value(*text, keys_from_path("system." + entry.key), flow_yaml(entry.value));
+  YamlNode file = system.file();
+  for (const YamlEntry& entry : entries) node_made_at(file, YamlPath{"system", entry.key}) = entry.value;
   // A group that is replaced takes its knobs with it.
   const std::vector<const YamlNode*> knobs = items_at(system.root(), "knobs");
   for (std::size_t i = knobs.size(); entries.back().key == call.to && i-- > 0;)
-    if (text && text_at(*knobs[i], "path").starts_with("system." + call.to + "."))
-      text = withoutItem(*text, {"knobs", std::to_string(i)});
+    if (text_at(*knobs[i], "path").starts_with("system." + call.to + "."))
+      erase_item(file, {"knobs", std::to_string(i)});
+  EditedText text = system.written(file);
   if (text) text = system.with(*text).withCallRedirected(call, entries.front().key);
   for (const std::string& group : system.groups()) {
     if (!text || system.newError(*text).empty()) break;

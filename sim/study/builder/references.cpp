@@ -10,7 +10,7 @@
 #include "base/text/words.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
-#include "scenario/document/yaml_writer.h"
+#include "scenario/editing/handlers.h"
 #include "scenario/editing/knob_values.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/faults/read_faults.h"
@@ -141,8 +141,7 @@ class MentionFinder {
   }
 
   bool namesGroupInSystem() const {
-    if (path_[2] == "handles")
-      return path_.back() == "call" || isOneOf(path_[path_.size() - 2], {"steps", "parallel", "one_of"});
+    if (path_[2] == "handles") return path_.back() == "call" || editing::holdsSteps(path_[path_.size() - 2]);
     const NodeKind* kind = editing::kindOfGroup(root_, path_[1]);
     const Parameter* setting =
         kind != nullptr ? kind->parameters->find(fmt::format("{}", fmt::join(path_.begin() + 2, path_.end(), ".")))
@@ -180,24 +179,22 @@ YamlPath dependentPart(YamlPath path) {
                              : path[0] == "variants"                         ? 4
                              : path[0] == "nemesis"                          ? 1
                                                                              : path.size();
-  path.resize(length);
+  path.resize(std::min(length, path.size()));
   return path;
 }
 
 // One at a time, because each removal shifts the later positions.
-EditedText withoutUses(const std::string& text, MentionFinder::Of of, const std::string& name) {
-  const std::optional<YamlNode> root = parse_map(text);
-  if (!root) return text;
-  const MentionFinder finder(*root, of, name);
+void eraseUses(YamlNode& root, MentionFinder::Of of, const std::string& name) {
+  const MentionFinder finder(root, of, name);
   for (const Mention& mention : finder.found()) {
     const YamlPath part = dependentPart(mention.path);
     if (part[0] == "system") continue;
-    const EditedText edited = part[0] == "faults" && part.size() == 2
-                                  ? withoutFault(text, fault_id(*yaml_at(*root, part), std::stoul(part[1])))
-                                  : withoutItem(text, part);
-    return edited && *edited != text ? withoutUses(*edited, of, name) : edited;
+    if (part[0] == "faults" && part.size() == 2 && yaml_at(root, {"faults"})->is_list())
+      eraseFault(root, fault_id(*yaml_at(root, part), std::stoul(part[1])));
+    else
+      erase_item(root, part);
+    return eraseUses(root, of, name);
   }
-  return text;
 }
 
 // The settings that name the group by their default.
@@ -214,72 +211,49 @@ std::vector<YamlPath> defaultMentions(const YamlNode& root, const std::string& n
   return found;
 }
 
-YamlNode& nodeAt(YamlNode& root, std::span<const std::string> path) {
-  YamlNode* node = &root;
-  for (const std::string& key : path) node = node->is_list() ? &node->items[std::stoul(key)] : &node->find(key)->value;
-  return *node;
-}
-
 }  // namespace
 
 void renameGroup(YamlNode& root, const std::string& from, const std::string& to) {
   if (yaml_at(root, {"system", from}) != nullptr)
-    for (const YamlPath& path : defaultMentions(root, from))
-      put(nodeAt(root, std::span(path).first(2)), path.back(), text_node(from));
+    for (const YamlPath& path : defaultMentions(root, from)) node_made_at(root, path) = text_node(from);
   const MentionFinder finder(root, MentionFinder::Of::group, from, to);
-  for (const auto& [path, isKey, renamed] : finder.found())
-    (isKey ? nodeAt(root, std::span(path).first(path.size() - 1)).find(path.back())->key : nodeAt(root, path).text) =
-        renamed;
+  for (const auto& [path, isKey, renamed] : finder.found()) {
+    if (isKey)
+      rename_key(root, path, renamed);
+    else
+      node_made_at(root, path).text = renamed;
+  }
 }
 
-EditedText withGroupRenamed(const std::string& text, const std::string& from, const std::string& to,
-                            const std::function<std::size_t(const std::string&)>& countErrors) {
-  const YamlNode root = parse_map(text).value_or(empty_map());
-  const MentionFinder finder(root, MentionFinder::Of::group, from, to);
-  EditedText edited = text;
-  for (const YamlPath& path : defaultMentions(root, from))
-    if (edited) edited = with_yaml_value(*edited, path, scalar_yaml(to));
-  for (const Mention& mention : finder.found())
-    if (edited)
-      edited = mention.isKey ? with_yaml_key(*edited, mention.path, mention.renamed)
-                             : with_yaml_value(*edited, mention.path, scalar_yaml(mention.renamed));
-  if (!edited || !countErrors) return edited;
-  const YamlNode renamed = parse_map(*edited).value_or(empty_map());
-  const MentionFinder others(renamed, MentionFinder::Of::anyWord, from, to);
-  std::size_t errors = countErrors(*edited);
+void renameInFreeText(YamlNode& root, const std::string& from, const std::string& to,
+                      const std::function<std::size_t(const YamlNode&)>& countErrors) {
+  const MentionFinder others(root, MentionFinder::Of::anyWord, from, to);
+  std::size_t errors = countErrors(root);
   for (const Mention& mention : others.found()) {
-    const EditedText tried = with_yaml_value(*edited, mention.path, scalar_yaml(mention.renamed));
-    if (errors == 0 || !tried || countErrors(*tried) >= errors) continue;
-    edited = tried;
-    errors = countErrors(*tried);
+    if (errors == 0) return;
+    std::string& text = node_made_at(root, mention.path).text;
+    const std::string old = std::exchange(text, mention.renamed);
+    if (const std::size_t left = countErrors(root); left < errors)
+      errors = left;
+    else
+      text = old;
   }
-  return edited;
 }
 
-EditedText withoutUsesOfGroup(const std::string& text, const std::string& group) {
-  return withoutUses(text, MentionFinder::Of::group, group);
-}
+void eraseUsesOfGroup(YamlNode& root, const std::string& group) { eraseUses(root, MentionFinder::Of::group, group); }
 
-EditedText withoutFault(const std::string& text, const std::string& id) {
-  const YamlNode root = parse_map(text).value_or(empty_map());
-  const std::vector<const YamlNode*> faults = items_at(root, "faults");
-  EditedText edited = text;
-  for (std::size_t i = 0; i < faults.size(); ++i) {
-    if (fault_id(*faults[i], i) != id) continue;
+void eraseFault(YamlNode& root, const std::string& id) {
+  YamlNode* faults = yaml_at(root, {"faults"});
+  for (std::size_t i = 0; faults != nullptr && i < faults->items.size(); ++i) {
+    if (fault_id(faults->items[i], i) != id) continue;
     // A fault without an id is named by its position, which is about to change.
-    for (std::size_t later = i + 1; later < faults.size() && edited; ++later)
-      if (child(*faults[later], "id") == nullptr)
-        edited = with_yaml_value(*edited, {"faults", std::to_string(later), "id"}, fault_id(*faults[later], later));
-    if (edited) edited = withoutItem(*edited, {"faults", std::to_string(i)});
+    for (std::size_t later = i + 1; later < faults->items.size(); ++later)
+      if (YamlNode& fault = faults->items[later]; fault.is_map() && fault.find("id") == nullptr)
+        put(fault, "id", text_node(fault_id(fault, later)));
+    erase_item(root, {"faults", std::to_string(i)});
+    break;
   }
-  return edited ? withoutUses(*edited, MentionFinder::Of::fault, id) : edited;
-}
-
-EditedText withoutItem(const std::string& text, YamlPath path) {
-  const YamlNode root = parse_map(text).value_or(empty_map());
-  const YamlNode* list = yaml_at(root, {path.begin(), path.end() - 1});
-  if (list != nullptr && list->items.size() == 1 && path.back() == "0") path.pop_back();
-  return without_yaml_key(text, path);
+  eraseUses(root, MentionFinder::Of::fault, id);
 }
 
 }  // namespace orrery::builder

@@ -9,13 +9,18 @@
 #include "base/input/data_files.h"
 #include "base/text/quoted.h"
 #include "base/text/replace.h"
+#include "parts/kit/steps.h"
 #include "patterns/registry.h"
 #include "scenario/checks/check_links.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_patch.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/handlers.h"
 #include "scenario/editing/knob_values.h"
+#include "scenario/editing/overrides.h"
 #include "scenario/expectations/condition_words.h"
 #include "scenario/language/call_defaults.h"
+#include "scenario/migration/migration.h"
 #include "study/builder/read_links.h"
 #include "study/builder/references.h"
 
@@ -48,24 +53,40 @@ bool lacksSource(const SystemBuilder& system, const std::string& group) {
 }
 
 // An expectation in words stays in words, unless only a map can express the result.
-EditedText withExpectationKey(const std::string& text, const std::string& position,
-                              const editing::SettingChange& change) {
-  const YamlPath item{"expect", position}, path{"expect", position, change.path};
-  const auto itemOf = [&](const std::string& source) {
-    const YamlNode root = parse_map(source).value_or(empty_map());
-    const YamlNode* node = yaml_at(root, item);
-    return node != nullptr ? *node : empty_map();
+void setExpectationKey(YamlNode& expectation, const std::string& key, const YamlNode* value) {
+  YamlNode map = expectation_map(expectation);
+  value != nullptr ? put(map, key, *value) : erase(map, key);
+  expectation = expectation.is_text() ? expectation_in_words(map) : map;
+}
+
+// In keys and in values, such as the paths of knobs.
+void replacePath(YamlNode& node, const std::string& from, const std::string& to) {
+  const auto replace = [&](std::string& text) {
+    text = replaced_if(text, from, to, [](std::string_view, std::string_view after) { return can_end_name(after); });
   };
-  const auto edit = [&](const std::string& source) {
-    return change.yaml.empty() ? without_yaml_key(source, path) : with_yaml_value(source, path, change.yaml);
+  replace(node.text);
+  for (YamlNode& item : node.items) replacePath(item, from, to);
+  for (YamlEntry& entry : node.entries) {
+    replace(entry.key);
+    replacePath(entry.value, from, to);
+  }
+}
+
+// Also in each variant that sets all calls of the group. False if the group has a call to the new target already.
+bool renameCall(YamlNode& file, const GroupLink& call, const std::string& target) {
+  const YamlPath keys{"system", call.from, "calls", call.to};
+  const auto renameIn = [&](YamlNode& node, const YamlPath& at) {
+    if (at.size() >= keys.size() || !std::equal(at.begin(), at.end(), keys.begin())) return true;
+    const YamlPath rest(keys.begin() + std::ssize(at), keys.end());
+    return yaml_at(node, rest) == nullptr || rename_key(node, rest, target);
   };
-  const YamlNode written = itemOf(text);
-  if (!written.is_text()) return edit(text);
-  return with_yaml_value(text, item, flow_yaml(expectation_map(written)))
-      .and_then(edit)
-      .and_then([&](const std::string& edited) {
-        return with_yaml_value(text, item, flow_yaml(expectation_in_words(itemOf(edited))));
-      });
+  bool isRenamed = renameIn(file, {});
+  if (YamlNode* variants = yaml_at(file, {"variants"}))
+    for (YamlNode& variant : variants->items)
+      if (YamlNode* set = yaml_at(variant, {"set"}))
+        for (YamlEntry& change : set->entries) isRenamed &= renameIn(change.value, keys_from_path(change.key));
+  replacePath(file, call.path(), GroupLink{call.from, {}, target}.path());
+  return isRenamed;
 }
 
 }  // namespace
@@ -73,9 +94,21 @@ EditedText withExpectationKey(const std::string& text, const std::string& positi
 SystemBuilder::SystemBuilder(ScenarioText source, std::string variant)
     : source_(std::move(source)),
       variant_(std::move(variant)),
-      root_(editing::treeOf(source_.text, variant_).value_or(empty_map())),
+      current_(migration::editable_text(source_.text)),
+      file_(parse_map(current_).value_or(empty_map())),
+      root_(tree_as_run(file_, variant_)),
       diagnostics_(diagnosticsOf(source_.text)),
-      errors_(errorsOf(source_.text)) {}
+      errors_(errorsOf(source_.text)) {
+  ORRERY_CHECK(errors_.size() == diagnostics_.size(), "one text for each diagnostic");
+}
+
+EditedText SystemBuilder::written(const YamlNode& file) const { return with_tree(current_, file); }
+
+EditedText SystemBuilder::withSettings(YamlNode file, const Overrides& settings) const {
+  for (const auto& [path, yaml] : settings)
+    if (const auto set = editing::setSetting(file, variant_, path, yaml); !set) return tl::unexpected(set.error());
+  return written(file);
+}
 
 SystemBuilder SystemBuilder::with(std::string text) const {
   ScenarioText edited = source_;
@@ -128,63 +161,61 @@ std::string SystemBuilder::nameError(const std::string& name) const {
   return freeName(name) == name ? "" : fmt::format("there is a group {} already", in_quotes(name));
 }
 
-EditedText SystemBuilder::withEntry(const std::string& name, const std::string& yaml) const {
-  if (const std::string error = nameError(name); !error.empty()) return tl::unexpected(error);
-  std::string text = source_.text;
-  // Removing the last group leaves this, and the next ones would all go between its braces.
-  constexpr std::string_view kEmptied = "\nsystem: {}";
-  if (const std::size_t at = text.find(kEmptied); at != std::string::npos)
-    text.replace(at, kEmptied.size(), "\nsystem:");
-  return with_yaml_value(text, {"system", name}, yaml);
+EditedText SystemBuilder::withEntries(const std::vector<YamlEntry>& groups) const {
+  YamlNode file = file_;
+  for (const YamlEntry& group : groups) {
+    if (const std::string error = nameError(group.key); !error.empty()) return tl::unexpected(error);
+    node_made_at(file, YamlPath{"system", group.key}) = group.value;
+  }
+  return written(file);
 }
 
 EditedText SystemBuilder::withGroup(const std::string& name, const NodeKind& kind) const {
-  for (const auto& [owner, settings] : kStartingSettings)
-    if (owner == kind.name) return withEntry(name, fmt::format("{{ kind: {}, {} }}", kind.name, settings));
-  return withEntry(name, fmt::format("{{ kind: {} }}", kind.name));
+  std::string settings = fmt::format("kind: {}", kind.name);
+  for (const auto& [owner, more] : kStartingSettings)
+    if (owner == kind.name) settings += fmt::format(", {}", more);
+  return withEntries({{name, {}, value_node("{ " + settings + " }")}});
 }
 
-EditedText SystemBuilder::withSystemOf(std::string scenario) const {
-  EditedText added = std::move(scenario), text = source_.text;
-  for (const std::string& group : with(*added).groups())
-    if (added && freeName(group) != group) added = withGroupRenamed(*added, group, freeName(group));
-  if (!added) return added;
-  const YamlNode root = parse_map(*added).value_or(empty_map());
-  if (const YamlNode* system = child(root, "system"))
-    for (const YamlEntry& group : system->entries)
-      if (text) text = with(*text).withEntry(group.key, flow_yaml(group.value));
-  return text;
+EditedText SystemBuilder::withSystemOf(const std::string& scenario) const {
+  const SystemBuilder other = with(scenario);
+  YamlNode added = other.file();
+  for (const std::string& group : other.groups())
+    if (freeName(group) != group) renameGroup(added, group, freeName(group));
+  return withEntries(node_made_at(added, YamlPath{"system"}).entries);
 }
 
 EditedText SystemBuilder::without(const ScenarioPart& part) const {
   using enum ScenarioPart::Type;
-  const auto withoutLink = [&](const std::string& from, const GroupLink& one) {
-    return editing::withSetting(from, variant_, one.path(), {}).and_then([&](std::string edited) {
-      return withReadsRestored(*this, one, std::move(edited));
-    });
-  };
-  if (part.type == link) return withoutLink(source_.text, part.link);
-  if (part.type == fault) return withoutFault(source_.text, part.name);
-  if (part.type == expectation) return withoutItem(source_.text, {"expect", part.name});
-  EditedText text = withoutUsesOfGroup(source_.text, part.name);
-  for (const std::string& other : groups()) {
+  YamlNode file = file_;
+  std::vector<GroupLink> links;
+  if (part.type == link) links = {part.link};
+  if (part.type == fault) eraseFault(file, part.name);
+  if (part.type == expectation) erase_item(file, {"expect", part.name});
+  for (const std::string& other : part.type == group ? groups() : std::vector<std::string>()) {
     for (const GroupLink& one : linksOf(root_, other))
-      if (text && one.target() == part.name) text = withoutLink(*text, one);
-    if (text && text_at(*yaml_at(root_, {"system", other}), "beside") == part.name)
-      text = without_yaml_key(*text, {"system", other, "beside"});
+      if (one.target() == part.name) links.push_back(one);
+    if (text_at(*yaml_at(root_, {"system", other}), "beside") == part.name) erase_at(file, {"system", other, "beside"});
   }
-  return text ? without_yaml_key(*text, {"system", part.name}) : text;
+  for (const GroupLink& one : links) {
+    const editing::HandlerEdit erasing = editing::erasingSteps(one.to, editing::namesStepByPosition(file, one.from));
+    if (one.setting.empty() && part.type == group) editing::editHandlers(file, one.from, erasing);
+    if (one.setting.empty() && part.type == link)
+      editing::editHandlersOfCall(file, variant_, one.from, one.to, erasing);
+  }
+  if (part.type == group) eraseUsesOfGroup(file, part.name);
+  for (const GroupLink& one : links) {
+    Overrides settings = readsRestored(*this, one);
+    settings.emplace(settings.begin(), one.path(), "");
+    for (const auto& [path, yaml] : settings)
+      if (const auto set = editing::setSetting(file, variant_, path, yaml); !set) return tl::unexpected(set.error());
+  }
+  if (part.type == group) erase_at(file, {"system", part.name});
+  if (!links.empty()) editing::drop_lost_paths(file, file_);
+  return written(file);
 }
 
-GroupSpec SystemBuilder::specOf(const std::string& group) const {
-  const NodeKind* kind = kindOf(group);
-  GroupSpec spec{group, kind, ParameterValues(*kind->parameters)};
-  for (const Parameter& parameter : kind->parameters->own())
-    if (parameter.type != ParameterType::section)
-      if (const auto value = editing::givenValue(root_, fmt::format("system.{}.{}", group, parameter.path)))
-        std::ignore = spec.values.set(parameter.path, *value, DataFiles(source_.directory));
-  return spec;
-}
+GroupSpec SystemBuilder::specOf(const std::string& group) const { return specIn(root_, group, source_.directory); }
 
 bool SystemBuilder::canConnect(const std::string& group) const {
   const NodeKind* kind = kindOf(group);
@@ -254,43 +285,69 @@ std::string SystemBuilder::startingPolicies(const std::string& caller, const std
   return fmt::format("{{ timeout: {}ms{} }}", timeout, hasLeader(root_, target) ? ", balance: leader" : "");
 }
 
+std::vector<SystemBuilder::Attempt> SystemBuilder::attemptsFor(const GroupLink& link) const {
+  if (!link.setting.empty()) return {{{{link.path(), scalar_yaml(link.to)}}, {}}};
+  // A group that `from` names may have to make the same calls, as a facade's change capture does.
+  std::vector<std::vector<GroupLink>> choices{{link}};
+  for (const GroupLink& named : linksOf(root_, link.from))
+    if (!named.setting.empty() && yaml_at(root_, {"system", named.to, "calls"}) != nullptr)
+      choices.push_back({link, {named.to, {}, link.to}});
+  const auto handlersOf = [&](const std::string& group) { return yaml_at(root_, {"system", group, "handles"}); };
+  const bool hasNamedOperations = std::ranges::any_of(groups(), handlersOf);
+  const std::vector<std::string> accepted =
+      hasNamedOperations ? acceptedOperations(*this, link.to) : std::vector<std::string>();
+  const Overrides routed = readsRouted(*this, link);
+  std::vector<Attempt> attempts;
+  for (const std::vector<GroupLink>& links : choices)
+    for (const std::string& policies :
+         std::vector<std::string>{startingPolicies(link.from, link.to), "{ timeout: 1s }", "{}"}) {
+      Attempt& attempt = attempts.emplace_back(Attempt{{}, accepted});
+      for (const GroupLink& one : links) attempt.settings.emplace_back(one.path(), policies);
+      std::ranges::copy(routed, std::back_inserter(attempt.settings));
+    }
+  if (accepted.empty()) return attempts;
+  // Only the loader knows which operations reach the short form, or the handler `other`.
+  Attempt further{attempts.front().settings, {}};
+  if (const YamlNode* handlers = handlersOf(link.from); handlers == nullptr) {
+    const bool isOfGroup = kindOf(link.from)->has_operations;
+    further.settings.emplace_back((isOfGroup ? "system." + link.from : link.path()) + ".operation",
+                                  scalar_yaml(accepted.front()));
+    if (!isOfGroup || linksOf(root_, link.from).empty()) attempts.push_back(std::move(further));
+  } else if (handlers->find(steps::kOther.text()) != nullptr) {
+    attempts.insert(attempts.begin(), std::move(further));
+  }
+  return attempts;
+}
+
 EditedText SystemBuilder::withLink(const GroupLink& link) const {
   if (link.setting.empty() && lacksSource(*this, link.from))
     return tl::unexpected(fmt::format("{} needs a source of events first", link.from));
-  const std::vector<std::string> values =
-      link.setting.empty() ? std::vector<std::string>{startingPolicies(link.from, link.to), "{ timeout: 1s }", "{}"}
-                           : std::vector{scalar_yaml(link.to)};
-  // A group that `from` names may have to make the same calls, as a facade's change capture does.
-  std::vector<std::vector<GroupLink>> attempts{{link}};
-  for (const GroupLink& named : linksOf(root_, link.from))
-    if (link.setting.empty() && !named.setting.empty() && yaml_at(root_, {"system", named.to, "calls"}) != nullptr)
-      attempts.push_back({link, {named.to, {}, link.to}});
   std::string reason;
-  for (const std::vector<GroupLink>& attempt : attempts)
-    for (const std::string& value : values) {
-      EditedText text = source_.text;
-      for (const GroupLink& one : attempt)
-        if (text) text = editing::withSetting(*text, variant_, one.path(), value);
-      if (text) text = withReadsRouted(*this, link, *std::move(text));
-      if (!text) return text;
-      std::string edited = completed(*std::move(text));
-      const std::string error = objection(link, edited);
-      if (error.empty()) return edited;
-      if (reason.empty()) reason = error;
-    }
+  for (const Attempt& attempt : attemptsFor(link)) {
+    YamlNode file = file_;
+    if (link.setting.empty())
+      editing::editHandlersOfCall(file, variant_, link.from, link.to, editing::addingStep(link.to, attempt.accepted));
+    const EditedText text = withSettings(std::move(file), attempt.settings).map([&](std::string edited) {
+      return completed(std::move(edited));
+    });
+    const std::string error = text ? objection(link, *text) : text.error();
+    if (error.empty()) return text;
+    if (reason.empty()) reason = error;
+  }
   return tl::unexpected(reason);
 }
 
 EditedText SystemBuilder::withCallRedirected(const GroupLink& call, const std::string& group) const {
-  EditedText edited = text();
-  const std::string balance = call.path() + ".balance";
-  if (hasLeader(root_, group) != (editing::givenValue(root_, balance) == "leader") &&
+  YamlNode file = file_;
+  if (!renameCall(file, call, group)) return tl::unexpected(fmt::format("{} calls {} already", call.from, group));
+  editing::editHandlers(file, call.from,
+                        editing::redirectingSteps(call.to, group, acceptedOperations(*this, group),
+                                                  editing::givenValue(root_, call.path() + ".operation").value_or("")));
+  Overrides settings;
+  if (hasLeader(root_, group) != (editing::givenValue(root_, call.path() + ".balance") == "leader") &&
       has_all_policies(*kindOf(call.from)))
-    edited = editing::withSetting(*edited, variant_, balance, hasLeader(root_, group) ? "leader" : "");
-  if (edited && group != call.to) edited = with_yaml_key(*edited, keys_from_path(call.path()), group);
-  if (!edited) return edited;
-  return completed(replaced_if(*edited, call.path(), GroupLink{call.from, {}, group}.path(),
-                               [](std::string_view, std::string_view after) { return can_end_name(after); }));
+    settings.emplace_back(GroupLink{call.from, {}, group}.path() + ".balance", hasLeader(root_, group) ? "leader" : "");
+  return withSettings(std::move(file), settings).map([&](std::string edited) { return completed(std::move(edited)); });
 }
 
 // Gives equal shares of the first two choices wherever the loader misses a setting of shares.
@@ -357,17 +414,27 @@ EditedText SystemBuilder::withSetting(const ScenarioPart& part, const editing::S
   if (value != nullptr && value->is_text() && !value->is_none())
     if (const auto read = read_parameter(field->parameter, value->text, DataFiles(source_.directory)); !read)
       return tl::unexpected(read.error().text);
-  if (part.type == ScenarioPart::Type::expectation) return withExpectationKey(source_.text, part.name, change);
+  if (part.type == ScenarioPart::Type::expectation) {
+    if (value == nullptr)
+      return tl::unexpected(fmt::format("{}: '{}' is not one YAML value", change.path, change.yaml));
+    YamlNode file = file_;
+    setExpectationKey(node_made_at(file, YamlPath{"expect", part.name}), change.path,
+                      change.yaml.empty() ? nullptr : value);
+    return written(file);
+  }
   if (part.type == ScenarioPart::Type::group && change.path == kNameField) {
     const std::string error = nameError(change.yaml);
     if (!error.empty()) return tl::unexpected(error);
-    return withGroupRenamed(source_.text, part.name, change.yaml,
-                            [&](const std::string& text) { return errorsOf(text).size(); });
+    YamlNode file = file_;
+    renameGroup(file, part.name, change.yaml);
+    renameInFreeText(file, part.name, change.yaml,
+                     [&](const YamlNode& tried) { return errorsOf(written(tried).value_or("")).size(); });
+    return written(file);
   }
   std::string yaml = change.yaml == editing::kSectionOn ? startingSection(root_, part, change.path) : change.yaml;
-  const std::optional<YamlNode> inherited = inherited_policy(root_, form.prefix + change.path);
+  const std::optional<YamlNode> inherited = inherited_policy(root_, form.pathOf(change.path));
   if (yaml.empty() && inherited && inherited->is_map()) yaml = "none";
-  return editing::withSetting(source_.text, variant_, form.prefix + change.path, yaml).map([&](std::string text) {
+  return editing::withSetting(source_.text, variant_, form.pathOf(change.path), yaml).map([&](std::string text) {
     return completed(std::move(text));
   });
 }

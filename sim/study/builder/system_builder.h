@@ -1,4 +1,4 @@
-// Builds a system by editing its scenario's text: groups, connections and settings. The loader decides what is valid.
+// Builds a system by editing its scenario's tree: groups, connections and settings. The loader decides what is valid.
 // The text may be incomplete, as it is while a new client calls nobody.
 #pragma once
 
@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "parts/kit/node_kind.h"
+#include "scenario/language/settings.h"
 #include "scenario/loader.h"
 #include "study/builder/part_form.h"
 
@@ -21,7 +22,10 @@ class SystemBuilder {
   const ScenarioText& source() const { return source_; }
   const std::string& text() const { return source_.text; }
   const std::string& variant() const { return variant_; }
+  const YamlNode& file() const { return file_; }
   const YamlNode& root() const { return root_; }  // with the variant's settings
+  // The text for an edited copy of file().
+  EditedText written(const YamlNode& file) const;
   const Diagnostics& diagnostics() const { return diagnostics_; }
   const std::vector<std::string>& errors() const { return errors_; }  // their texts
 
@@ -32,8 +36,10 @@ class SystemBuilder {
   std::string freeName(const std::string& name) const;
   // With settings under which a fault of a few seconds has a visible effect.
   EditedText withGroup(const std::string& name, const NodeKind& kind) const;
+  // Adds these entries of `system`. Fails if a name is invalid or taken.
+  EditedText withEntries(const std::vector<YamlEntry>& groups) const;
   // Adds the groups of another scenario, under free names.
-  EditedText withSystemOf(std::string scenario) const;
+  EditedText withSystemOf(const std::string& scenario) const;
 
   // Whether the group has a kind of link at all, whichever groups there are.
   bool canConnect(const std::string& group) const;
@@ -42,13 +48,12 @@ class SystemBuilder {
   std::vector<GroupLink> possibleLinks(const std::string& from, const std::string& to) const;
   // A phrase, if there are none.
   std::string whyNoLink(const std::string& from, const std::string& to) const;
-  // Also adds what the link makes necessary, such as the mix of operations for a store.
+  // Also adds what the link makes necessary, such as the mix of operations for a store, or a step in each handler.
   EditedText withLink(const GroupLink& link) const;
-  // The call goes to the group instead, and keeps its policies and knobs.
+  // The call and its steps go to the group instead. It keeps its policies and knobs.
   EditedText withCallRedirected(const GroupLink& call, const std::string& group) const;
   // The policies that a new call starts with, as YAML. `caller` need not exist yet.
   std::string startingPolicies(const std::string& caller, const std::string& target) const;
-  // With the values that are valid by themselves.
   GroupSpec specOf(const std::string& group) const;
 
   // Fails on a value that its declaration does not allow.
@@ -62,7 +67,14 @@ class SystemBuilder {
  private:
   const Diagnostics& diagnosticsOf(const std::string& text) const;
   std::vector<std::string> errorsOf(const std::string& text) const;
-  EditedText withEntry(const std::string& name, const std::string& yaml) const;
+  // One way to make a link.
+  struct Attempt {
+    Overrides settings;
+    std::vector<std::string> accepted;  // as for editing::addingStep()
+  };
+
+  std::vector<Attempt> attemptsFor(const GroupLink& link) const;
+  EditedText withSettings(YamlNode file, const Overrides& settings) const;
   std::vector<GroupLink> candidates(const std::string& from, const std::string& to) const;
   std::string completed(std::string text) const;
   std::string textOfGroups(const std::string& text, const GroupLink& link) const;
@@ -71,10 +83,12 @@ class SystemBuilder {
 
   ScenarioText source_;
   std::string variant_;
-  YamlNode root_;
+  std::string current_;  // source_.text with today's names
+  YamlNode file_;        // the tree of current_; an empty map if that is not valid YAML
+  YamlNode root_;        // file_ after the settings of variant_
   mutable std::optional<std::pair<std::string, Diagnostics>> lastChecked_;  // a text and its errors
-  Diagnostics diagnostics_;
-  std::vector<std::string> errors_;
+  Diagnostics diagnostics_;                                                 // of source_, without those of knobs
+  std::vector<std::string> errors_;                                         // one text for each of diagnostics_
 };
 
 }  // namespace orrery::builder

@@ -14,14 +14,12 @@
 #include "run/findings/finding.h"
 #include "run/launch.h"
 #include "run/outcome.h"
+#include "scenario/editing/overrides.h"
 #include "scenario/loader.h"
 #include "study/explain/assumptions.h"
 #include "study/explain/cell_states.h"
-#include "study/moves/overrides.h"
 
 namespace orrery::explain {
-
-using moves::Overrides;
 
 struct Line {
   enum class Type : std::uint8_t { cause, how, helps, no_help, note };

@@ -28,9 +28,8 @@ namespace orrery::fuzz {
 namespace {
 
 void change(YamlNode& root, std::string_view path, const YamlNode& value) {
-  const auto setting = find_setting(root, path, &value);
-  ORRERY_CHECK(setting.has_value(), "a setting that was validated with its scenario");
-  apply_setting(root, *setting, value);
+  const bool is_set = set_path(root, path, value).has_value();
+  ORRERY_CHECK(is_set, "a setting that was validated with its scenario");
 }
 
 std::vector<YamlNode> take_list(YamlNode& root, std::string_view key) {

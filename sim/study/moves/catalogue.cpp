@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "scenario/document/yaml_nodes.h"
-#include "scenario/read_choices.h"
+#include "scenario/language/settings.h"
 #include "study/moves/instances.h"
 #include "study/moves/spelling.h"
 
@@ -15,17 +15,7 @@ const Move* find_move(std::string_view id) {
 }
 
 YamlNode tree_of(const Scenario& scenario) {
-  YamlNode root = parse_map(scenario.source).value_or(empty_map());
-  const auto apply = [&](const std::string& path, const YamlNode& value) {
-    if (const auto setting = find_setting(root, path, &value)) apply_setting(root, *setting, value);
-  };
-  Reporter unread;
-  LoadContext load{unread, {}};
-  for (const ReadVariant& read : read_variants(load, Fields(load, root, language::scenario, "", root.place)))
-    if (read.variant.id == scenario.variant)
-      for (const ReadVariant::Change& change : read.changes) apply(change.path, change.value);
-  for (const auto& [path, value] : scenario.overrides) apply(path, value_node(value));
-  return root;
+  return tree_as_run(parse_map(scenario.source).value_or(empty_map()), scenario.variant, scenario.overrides);
 }
 
 std::vector<Change> changes_at(const Move& move, const Site& site) {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "scenario/document/yaml_tree.h"
+#include "scenario/editing/overrides.h"
 #include "study/moves/figures.h"
-#include "study/moves/overrides.h"
 
 namespace orrery::moves {
 

@@ -8,6 +8,7 @@
 #include "parts/calls/policies.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/handlers.h"
 #include "scenario/editing/knob_values.h"
 #include "scenario/language/call_defaults.h"
 #include "study/moves/site.h"
@@ -26,13 +27,6 @@ bool text_names_group(std::string_view text, std::string_view group) {
            return can_start_name(before) &&
                   (can_end_name(after) || (after[0] == '-' && ascii::leading_digits(after.substr(1)) > 0));
          });
-}
-
-// A step is an item of a list, and is either a group's name or a map with `call`.
-void redirect_steps(YamlNode& node, bool is_target, const std::string& from, const std::string& to) {
-  if (is_target && node.is_text() && node.text == from) node.text = to;
-  for (YamlNode& item : node.items) redirect_steps(item, true, from, to);
-  for (YamlEntry& entry : node.entries) redirect_steps(entry.value, entry.key == "call", from, to);
 }
 
 const YamlNode* default_policy(const YamlNode& root, std::string_view policy) {
@@ -172,7 +166,7 @@ void Rewiring::replace(const Link& call, const std::string& target, YamlNode pol
   set(*call.from, "calls", flow_yaml(calls));
   if (call.from->handlers.empty()) return;
   YamlNode handles = *child(entry_of(*call.from), "handles");
-  redirect_steps(handles, false, call.to->name, target);
+  editing::editHandlers(handles, editing::redirectingSteps(call.to->name, target));
   set(*call.from, "handles", flow_yaml(handles));
 }
 

@@ -1,7 +1,7 @@
 // Moves use the declared names of settings, but a scenario may give a setting by its product's name or by a default.
 #pragma once
 
-#include "study/moves/overrides.h"
+#include "scenario/editing/overrides.h"
 
 namespace orrery::moves {
 

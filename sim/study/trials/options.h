@@ -3,12 +3,10 @@
 
 #include <string>
 
+#include "scenario/editing/overrides.h"
 #include "scenario/scenario.h"
-#include "study/moves/overrides.h"
 
 namespace orrery::trials {
-
-using moves::Overrides;
 
 // "--set system.api.workers=96"
 std::string option_of(const Overrides& overrides);

@@ -14,9 +14,9 @@ void add_assumptions(Report& report, const Scenario& scenario);
 // Runs of the scenario with further overrides.
 struct LimitTrials {
   // The requests of a run without faults; nothing if the overrides are invalid.
-  std::function<std::optional<Tallies>(const moves::Overrides&)> without_faults;
+  std::function<std::optional<Tallies>(const Overrides&)> without_faults;
   // One result for each of these cells of the report, or none at all if the trials could not be finished.
-  std::function<std::vector<Cell>(const moves::Overrides&, std::span<const std::size_t> cells)> with_faults;
+  std::function<std::vector<Cell>(const Overrides&, std::span<const std::size_t> cells)> with_faults;
   std::function<bool()> may_continue;
 };
 

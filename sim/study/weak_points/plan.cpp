@@ -246,12 +246,12 @@ Timing aimed_at(const Moment& moment, Timing timing) {
   return {moment.at, timing.fault, std::max(timing.aftermath - (moment.at - timing.calm), timing.aftermath / 2)};
 }
 
-moves::Overrides calm_overrides(const Scenario& scenario, const Timing& timing) {
+Overrides calm_overrides(const Scenario& scenario, const Timing& timing) {
   return trials::followed_by(trials::without_faults(scenario), trials::length_overrides(scenario, timing));
 }
 
-moves::Overrides fault_overrides(const Scenario& scenario, const Probe& probe, const Timing& timing) {
-  moves::Overrides overrides = calm_overrides(scenario, timing);
+Overrides fault_overrides(const Scenario& scenario, const Probe& probe, const Timing& timing) {
+  Overrides overrides = calm_overrides(scenario, timing);
   const std::string lasts = probe.cell.stress == Stress::rollout ? "" : ", for: " + duration_text(timing.fault);
   overrides.emplace_back(trials::new_fault_path(scenario, "probe"),
                          fmt::format("{{ at: {}, {}{} }}", duration_text(timing.calm), probe.faults.front(), lasts));

@@ -35,8 +35,8 @@ Probe aimed_at(const Moment& moment, Probe probe);
 Timing aimed_at(const Moment& moment, Timing timing);
 
 // These switch the scenario's own faults off, and set the length of the run.
-moves::Overrides calm_overrides(const Scenario& scenario, const Timing& timing);
+Overrides calm_overrides(const Scenario& scenario, const Timing& timing);
 // The same with the probe's first fault.
-moves::Overrides fault_overrides(const Scenario& scenario, const Probe& probe, const Timing& timing);
+Overrides fault_overrides(const Scenario& scenario, const Probe& probe, const Timing& timing);
 
 }  // namespace orrery::weak_points

@@ -107,7 +107,7 @@ struct Cell {
   Timing timing = {};
   Effect effect = {};
   Surprise surprise = Surprise::none;
-  moves::Overrides overrides = {};  // they follow those of the request
+  Overrides overrides = {};  // they follow those of the request
   std::string fingerprint = {};
   std::string why_skipped = {};
   std::string assumed = {};       // a sentence on the assumed values on its path; may be empty

@@ -111,7 +111,7 @@ class Search {
     if (request_.on_progress) request_.on_progress(report_);
   }
 
-  tl::expected<Scenario, Diagnostics> load(const moves::Overrides& overrides) const {
+  tl::expected<Scenario, Diagnostics> load(const Overrides& overrides) const {
     LoadOptions options = request_.load;
     options.overrides.insert(options.overrides.end(), overrides.begin(), overrides.end());
     return parsed_.load(options);
@@ -182,7 +182,7 @@ class Search {
 
   // Gives `work` a search of these cells in the scenario with the overrides, unless they are invalid. Its runs count as
   // runs of this search.
-  void search_with(const moves::Overrides& overrides, std::span<const std::size_t> cells,
+  void search_with(const Overrides& overrides, std::span<const std::size_t> cells,
                    const std::function<void(Search&)>& work) {
     const auto changed = load(overrides);
     if (!changed) return;
@@ -212,14 +212,14 @@ class Search {
   // The trials keep the scale of the matrix, because the normal load does not notice the other values.
   void run_limits(const Observation& usual) {
     const std::size_t runs_max = report_.runs + std::max(kLimitRunsMin, kLimitRunsFactor * report_.runs);
-    const auto without_faults = [&](const moves::Overrides& overrides) {
+    const auto without_faults = [&](const Overrides& overrides) {
       std::optional<Tallies> tallies;
       search_with(overrides, {}, [&](Search& search) {
         if (Result pilot = search.run_pilot()) tallies = std::move(pilot->tallies);
       });
       return tallies;
     };
-    const auto with_faults = [&](const moves::Overrides& overrides, std::span<const std::size_t> cells) {
+    const auto with_faults = [&](const Overrides& overrides, std::span<const std::size_t> cells) {
       std::vector<Cell> results;
       search_with(overrides, cells, [&](Search& search) {
         search.run_cells(scale_of(scenario_, usual));

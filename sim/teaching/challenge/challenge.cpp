@@ -234,8 +234,7 @@ tl::expected<Challenge, std::string> read_challenge_text(const std::string& text
   challenge.path = path;
   const std::string frozen_by = earlier_version_of(*root, path);
   challenge.source = text;
-  if (!frozen_by.empty())
-    challenge.source = with_yaml_value(text, {kFrozenByKey}, scalar_yaml(frozen_by)).value_or(text);
+  if (!frozen_by.empty()) challenge.source = with_text_at(text, {kFrozenByKey}, frozen_by).value_or(text);
   challenge.has_fixed_parts = frozen_by.starts_with("0.4.");
   challenge.title = text_at(*root, "title");
   challenge.brief = text_at(*root, "brief");

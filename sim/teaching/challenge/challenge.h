@@ -37,7 +37,7 @@ struct Part {
   std::int64_t price = 0;             // for each use
   std::vector<Spot> spots = {};       // empty: wherever the move fits
   const moves::Move* move = nullptr;  // nullptr: `overrides` are the change
-  moves::Overrides overrides = {};
+  Overrides overrides = {};
   Place place = {};
 };
 

@@ -142,10 +142,11 @@ EditedText without_part(const Challenge& challenge, const Design& design, std::s
 }
 
 EditedText with_value(const Challenge& challenge, const Design& design, const editing::SettingChange& change) {
-  const EditedText text = editable_text(design).and_then(
-      [&](const std::string& old) { return editing::withSetting(old, {}, change.path, change.yaml); });
-  if (!text) return tl::unexpected(text.error());
-  return accepted_text(challenge, design, editing::treeOf(*text, {}).value_or(empty_map()));
+  if (const EditedText text = editable_text(design); !text) return text;
+  YamlNode tree = editing::treeOf(design.text, {}).value_or(empty_map());
+  if (const auto set = editing::setSetting(tree, {}, change.path, change.yaml); !set)
+    return tl::unexpected(set.error());
+  return accepted_text(challenge, design, tree);
 }
 
 }  // namespace orrery::challenge

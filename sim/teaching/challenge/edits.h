@@ -9,8 +9,8 @@ namespace orrery::challenge {
 
 struct Choice {
   Spot spot;
-  std::string text;            // "a circuit breaker on web → stock"
-  moves::Overrides overrides;  // with the challenge's names for new groups, whatever the student calls them
+  std::string text;     // "a circuit breaker on web → stock"
+  Overrides overrides;  // with the challenge's names for new groups, whatever the student calls them
 };
 
 // The likeliest comes first. A line also stands for its ends, a card for its lines, and an empty spot for every place.

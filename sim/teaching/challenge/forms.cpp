@@ -31,7 +31,7 @@ std::vector<editing::SettingField> fields_of(const Design& design, const Placed&
     for (editing::SettingField& field : form.fields) {
       field.label = spot == placed.spot ? field.path : fmt::format("{} ({})", field.path, spot.text());
       std::ranges::replace_if(field.label, [](char c) { return c == '.' || c == '_'; }, ' ');
-      field.path.insert(0, form.prefix);
+      field.path = form.pathOf(field.path);
       // The part itself is the switch of its section.
       if (field.path.starts_with(below) || (field.path == path && field.parameter.type != ParameterType::section))
         fields.push_back(std::move(field));

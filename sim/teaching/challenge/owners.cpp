@@ -101,7 +101,7 @@ class OwnerFinder {
 
   // The values of a move are only suggestions, so any other value replaces it too.
   bool is_made_by_free_settings(const Use& use) const {
-    moves::Overrides free;
+    Overrides free;
     for (const OpenSetting& open : challenge_.settings) {
       const auto setting = find_setting(before(use), open.path);
       if (!setting || !changes(use, open)) continue;

@@ -97,10 +97,8 @@ YamlNode stage_tree(const Challenge& challenge, const Stage& stage, const Design
       if (const std::string group = spot_of_path(change.key).group;
           !group.empty() && !has_group(tree, group) && change.key != "system." + group)
         continue;
-      if (const auto setting = find_setting(tree, change.key, &change.value))
-        apply_setting(tree, *setting, change.value);
-      else
-        reporter.error(change.key_place, setting.error().text, setting.error().note);
+      if (const auto done = set_path(tree, change.key, change.value); !done)
+        reporter.error(change.key_place, done.error().text, done.error().note);
     }
   put_accepted_harms(tree, stage);
   return tree;

@@ -71,24 +71,16 @@ YamlPath keys_of(const Spot& spot) {
 
 bool has_spot(const YamlNode& tree, const Spot& spot) { return yaml_at(tree, keys_of(spot)) != nullptr; }
 
-tl::expected<YamlNode, std::string> overridden(YamlNode tree, const moves::Overrides& overrides) {
-  for (const auto& [path, text] : overrides) {
-    YamlNode value = value_node(text);
-    const auto setting = find_setting(tree, path, &value);
-    if (!setting) return tl::unexpected(setting.error().text);
-    apply_setting(tree, *setting, std::move(value));
-  }
+tl::expected<YamlNode, std::string> overridden(YamlNode tree, const Overrides& overrides) {
+  for (const auto& [path, text] : overrides)
+    if (const auto set = set_path(tree, path, value_node(text)); !set) return tl::unexpected(set.error().text);
   return tree;
 }
 
 void copy_value(YamlNode& tree, const YamlNode& source, const YamlPath& keys) {
   ORRERY_CHECK(!keys.empty(), "a value to have a key");
-  YamlNode* map = &tree;
-  for (std::size_t i = 0; i + 1 < keys.size(); ++i) {
-    YamlEntry* entry = map->find(keys[i]);
-    if (entry == nullptr || !entry->value.is_map()) return;
-    map = &entry->value;
-  }
+  YamlNode* map = yaml_at(tree, {keys.begin(), keys.end() - 1});
+  if (map == nullptr || !map->is_map()) return;
   if (const YamlNode* value = yaml_at(source, keys))
     put(*map, keys.back(), *value);
   else

@@ -1,7 +1,7 @@
 // Scenarios as YAML trees: how they are changed, loaded and compared.
 #pragma once
 
-#include "study/moves/overrides.h"
+#include "scenario/editing/overrides.h"
 #include "teaching/challenge/challenge.h"
 
 namespace orrery::challenge {
@@ -10,7 +10,7 @@ YamlPath keys_of(const Spot& spot);
 bool has_spot(const YamlNode& tree, const Spot& spot);
 
 // The error is one line.
-tl::expected<YamlNode, std::string> overridden(YamlNode tree, const moves::Overrides& overrides);
+tl::expected<YamlNode, std::string> overridden(YamlNode tree, const Overrides& overrides);
 // Gives `tree` the value that `source` has at these keys, or none. Does nothing if `tree` lacks the map around it.
 void copy_value(YamlNode& tree, const YamlNode& source, const YamlPath& keys);
 

@@ -133,7 +133,7 @@ std::string digest_for(const std::string& definition, const std::string& text) {
 
 std::string with_copy_key(const std::string& copy, const std::string& definition, const std::string& original) {
   const std::string own = short_digest(definition);
-  return own == original ? copy : with_yaml_value(copy, {kCopyKey}, own + " of " + original).value_or(copy);
+  return own == original ? copy : with_text_at(copy, {kCopyKey}, own + " of " + original).value_or(copy);
 }
 
 }  // namespace

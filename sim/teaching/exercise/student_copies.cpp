@@ -45,11 +45,8 @@ bool is_note(const YamlEntry& entry) {
 }
 
 std::string without_notes(const std::string& yaml) {
-  std::string text = yaml_without_comments(yaml);
-  const YamlNode root = parse_map(text).value_or(empty_map());
-  for (const YamlEntry& entry : root.entries)
-    if (is_note(entry)) text = without_yaml_key(text, {entry.key}).value_or(text);
-  return text;
+  const std::string text = yaml_without_comments(yaml);
+  return with_edit(text, [](YamlNode& root) { std::erase_if(root.entries, is_note); }).value_or(text);
 }
 
 }  // namespace

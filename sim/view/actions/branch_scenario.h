@@ -10,9 +10,6 @@ namespace orrery::view {
 
 // The text with one fault more at the end of its list; `fault` is a map such as "{ at: 2s, crash: server-1 }".
 EditedText withFault(const std::string& text, const std::string& id, const std::string& fault);
-// The text that runs as it does with `--set PATH=VALUE`.
-EditedText withOverride(const std::string& text, const std::string& variant, const std::string& path,
-                        const std::string& value);
 // The text that runs as it does with `--seed`.
 EditedText withSeed(const std::string& text, std::uint64_t seed);
 

@@ -5,16 +5,18 @@
 
 #include <fmt/format.h>
 
+#include "scenario/document/yaml_nodes.h"
+
 namespace orrery::view {
 
 EditedText withPlaces(const std::string& text, const CardPlaces& places) {
   const auto percent = [](double share) { return std::round(1000 * std::clamp(share, 0.0, 1.0)) / 10; };
-  EditedText edited = text;
-  for (const auto& [group, at] : places)
-    if (edited)
-      edited = with_yaml_value(*edited, {"show", "places", group},
-                               fmt::format("{:g}% {:g}%", percent(at.first), percent(at.second)));
-  return edited;
+  if (places.empty()) return text;
+  return with_edit(text, [&](YamlNode& root) {
+    for (const auto& [group, at] : places)
+      node_made_at(root, YamlPath{"show", "places", group}) =
+          text_node(fmt::format("{:g}% {:g}%", percent(at.first), percent(at.second)));
+  });
 }
 
 Vec2 freePlace(Vec2 wish, Vec2 size, std::span<const scene::Rect> cards) {

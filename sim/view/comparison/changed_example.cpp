@@ -7,8 +7,8 @@
 
 #include "base/text/quoted.h"
 #include "run/goals.h"
-#include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_patch.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/editing/setting_differences.h"
 #include "scenario/expectations/condition_words.h"
@@ -47,7 +47,7 @@ struct ResultParts {
 class ExampleEdit {
  public:
   ExampleEdit(std::string text, const YamlNode& original)
-      : text_(std::move(text)), root_(parse_map(text_).value_or(empty_map())), original_(original) {}
+      : text_(std::move(text)), root_(parse_map(text_).value_or(empty_map())), edited_(root_), original_(original) {}
 
   // Both lists have lines of the original. The goals of `standard` apply to all variants from now on.
   std::string finish(const std::vector<int>& removed, const std::vector<int>& standard) {
@@ -57,18 +57,18 @@ class ExampleEdit {
     const std::vector<const YamlNode*> variants = items_at(root_, "variants");
     for (std::size_t i = 0; i < variants.size(); ++i) editAccept({"variants", std::to_string(i), "set"});
     if (notes_.empty()) return text_;
-    return withComment(text_, fmt::format("{}\n#   {}", kSetAsideHeading, fmt::join(notes_, "\n#   ")));
+    return withComment(with_tree(text_, edited_).value_or(text_),
+                       fmt::format("{}\n#   {}", kSetAsideHeading, fmt::join(notes_, "\n#   ")));
   }
 
  private:
-  void take(const EditedText& edited) { text_ = edited.value_or(text_); }
-
   void editResult() {
     const ResultParts own(root_);
     if (own.words.empty() || own.words != ResultParts(original_).words) return;
-    take(own.placeholders.empty()
-             ? without_yaml_key(text_, {"result"})
-             : with_yaml_value(text_, {"result"}, scalar_yaml(fmt::to_string(fmt::join(own.placeholders, "; ")))));
+    if (own.placeholders.empty())
+      erase(edited_, "result");
+    else
+      put(edited_, "result", text_node(fmt::to_string(fmt::join(own.placeholders, "; "))));
     notes_.emplace_back("the words of result");
   }
 
@@ -99,10 +99,11 @@ class ExampleEdit {
     for (const auto& [position, line] : lines) {
       const std::string at = std::to_string(position - gone), written = flow_yaml(*own[position]);
       if (std::ranges::count(standard, line) > 0) {
-        take(without_yaml_key(text_, {"expect", at, "variant"}));
+        erase_at(edited_, {"expect", at, "variant"});
         notes_.push_back("the variant of the goal " + written);
       } else if (std::ranges::count(removed, line) > 0) {
-        take(without_yaml_key(text_, ++gone == own.size() ? YamlPath{"expect"} : YamlPath{"expect", at}));
+        erase_item(edited_, {"expect", at});
+        ++gone;
         notes_.push_back("- " + written);
       }
     }
@@ -124,12 +125,16 @@ class ExampleEdit {
     if (gone.empty()) return;
     const std::string where = path.empty() ? "" : " in " + text_at(*yaml_at(root_, {path[0], path[1]}), "id");
     path.emplace_back("accept");
-    take(kept.empty() ? without_yaml_key(text_, path) : with_yaml_value(text_, path, flow_yaml(list_node(kept))));
+    if (kept.empty())
+      erase_at(edited_, path);
+    else
+      node_made_at(edited_, path) = list_node(kept);
     notes_.push_back(fmt::format("accept: {}{}", flow_yaml(list_node(gone)), where));
   }
 
-  std::string text_;
-  const YamlNode root_;  // of the text as it was given
+  const std::string text_;
+  const YamlNode root_;  // of text_
+  YamlNode edited_;      // root_ without the parts that notes_ lists
   const YamlNode& original_;
   std::vector<std::string> notes_;
 };

@@ -7,6 +7,7 @@
 #include "run/outcome/finished.h"
 #include "run/outline.h"
 #include "scenario/library.h"
+#include "support/yaml_edits.h"
 #include "view/actions/branch_scenario.h"
 #include "view/comparison/figures_compared.h"
 
@@ -118,7 +119,7 @@ TEST_CASE("the result about one crash is not told of a run that later loses its 
   std::string text = with_replaced(original, "run_for: 3s", "run_for: 8s");
   text = view::withFault(text, "first-dies", "{ at: 2800ms, crash: server-1, for: 2500ms }").value();
   text = view::withFault(text, "second-dies", "{ at: 2800ms, crash: server-2, for: 2500ms }").value();
-  const auto [scenario, result] = run_saved(with_yaml_value(text, {"accept"}, "[leader outages]").value());
+  const auto [scenario, result] = run_saved(test::with_value(text, {"accept"}, "[leader outages]").value());
   REQUIRE(passes(verdict_of(result)));
   CHECK_THAT(told_sentence(scenario), !Contains("a follower took over"));
   CHECK_THAT(findings_instead_of(scenario.result, result), Contains("no leader") && Contains("majority"));

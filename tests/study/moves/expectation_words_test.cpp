@@ -46,12 +46,14 @@ TEST_CASE("an expectation in words has a form, and stays in words when it is edi
 
 TEST_CASE("an expectation in words follows a renamed group, and goes with what it names") {
   const std::string text = kWordedSystem + kWordedItems;
-  CHECK_THAT(expectationsOf(builder::withGroupRenamed(text, "latency", "user")),
-             Catch::Contains("p99 latency of user during"));
-  CHECK_THAT(expectationsOf(builder::withGroupRenamed(text, "api", "web")), Catch::Contains("errors of web-1 == 0"));
+  const auto renamed = [&](const char* from, const char* to) {
+    return with_edit(text, [&](YamlNode& root) { builder::renameGroup(root, from, to); });
+  };
+  CHECK_THAT(expectationsOf(renamed("latency", "user")), Catch::Contains("p99 latency of user during"));
+  CHECK_THAT(expectationsOf(renamed("api", "web")), Catch::Contains("errors of web-1 == 0"));
   const std::string others = "  # agreed\n  - errors of api-1 == 0\n";
-  CHECK(expectationsOf(builder::withoutFault(text, "stall")) == others);
-  CHECK(expectationsOf(builder::withoutUsesOfGroup(text, "latency")) == others);
+  CHECK(expectationsOf(with_edit(text, [](YamlNode& root) { builder::eraseFault(root, "stall"); })) == others);
+  CHECK(expectationsOf(with_edit(text, [](YamlNode& root) { builder::eraseUsesOfGroup(root, "latency"); })) == others);
 }
 
 }  // namespace

@@ -9,7 +9,7 @@
 #include "parts/deployment/deployment_settings.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/editing/knob_values.h"
-#include "study/moves/overrides.h"
+#include "scenario/editing/overrides.h"
 #include "support/locations.h"
 #include "support/suite.h"
 
@@ -80,7 +80,7 @@ TEST_CASE("a random change of a manifest runs like the override, and keeps the o
       const auto wanted = load_scenario_text(file, options);
       if (!wanted) continue;
       INFO("seed " << seed << ": " << whole << "=" << value << " in\n" << file.text);
-      const EditedText by_remedy = with_overrides(file, options),
+      const EditedText by_remedy = editing::with_overrides(file, options),
                        by_form = editing::withSetting(file.text, {}, whole, value);
       const std::string before = file.text;
       for (const EditedText& edited : {by_form, by_remedy}) {
@@ -102,7 +102,8 @@ TEST_CASE("a random change of a manifest runs like the override, and keeps the o
 
 TEST_CASE("a change of a manifest has the spelling of Kubernetes") {
   const auto changed = [](const std::string& path, const std::string& value) {
-    return with_overrides(manifest_file("manifest-remedy"), {{}, {{"system.web.deployment." + path, value}}}).value();
+    return editing::with_overrides(manifest_file("manifest-remedy"), {{}, {{"system.web.deployment." + path, value}}})
+        .value();
   };
   const auto has = [](const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; };
   CHECK(has(changed("readiness_probe.period", "1min"), "periodSeconds: 60\n"));

@@ -1,4 +1,4 @@
-#include "study/moves/overrides.h"
+#include "scenario/editing/overrides.h"
 
 #include <random>
 
@@ -39,7 +39,7 @@ const Overrides kThroughProxy{{"system.proxy", "{kind: ambassador, calls: {db: {
                               {"system.api.calls", "{proxy: {timeout: 200ms}}"}};
 
 std::string overridden(const std::string& text, const Overrides& overrides, const std::string& variant = {}) {
-  const EditedText edited = with_overrides({text, "shop.yaml", "shop", {}}, {variant, overrides});
+  const EditedText edited = editing::with_overrides({text, "shop.yaml", "shop", {}}, {variant, overrides});
   return edited ? *edited : edited.error();
 }
 
@@ -96,7 +96,7 @@ void check_random_overrides(const ScenarioText& source, std::mt19937& random) {
     if (const auto valid = load_scenario_text(source, more)) std::tie(options, wanted) = std::pair(more, *valid);
   }
   INFO(fmt::format("{} {} {}", source.name, options.variant, options.overrides));
-  const EditedText text = with_overrides(source, options);
+  const EditedText text = editing::with_overrides(source, options);
   CHECK((text ? "" : text.error()) == "");
   if (!text) return;
   ScenarioText edited = source;

@@ -9,6 +9,7 @@
 #include "scenario/editing/template_texts.h"
 #include "study/builder/kept_cards.h"
 #include "study/builder/tiles.h"
+#include "support/yaml_edits.h"
 
 namespace orrery::view {
 
@@ -108,7 +109,7 @@ TEST_CASE("cards keep their places, and a new one covers none") {
   }
   places.erase("service");
   CHECK(savedPlacesOf(
-            builder::withCardsKept(kept, without_yaml_key(kept, {"system", "service"}).value(), shown).value()) ==
+            builder::withCardsKept(kept, test::without_key(kept, {"system", "service"}).value(), shown).value()) ==
         places);
   CHECK(builder::withCardsKept(editing::kService, editing::kService, shown).value() == editing::kService);
 }

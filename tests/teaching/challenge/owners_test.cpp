@@ -21,7 +21,7 @@ Challenge shop_with(const std::string& part, const std::string& setting) {
       .value();
 }
 
-Design written(const Challenge& challenge, const moves::Overrides& values) {
+Design written(const Challenge& challenge, const Overrides& values) {
   return design_of(challenge, document_yaml(overridden(challenge.start_tree, values).value()));
 }
 

@@ -159,7 +159,7 @@ faults:
   const Duration whole = loaded->run_for;
   const std::string text = document_yaml(tree), fingerprint = fingerprint_of(text, whole);
   for (const UnsetValue& unset : kUnsetValues) {
-    moves::Overrides written;
+    Overrides written;
     const auto write = [&](const std::string& prefix, const ParameterValues& values) {
       if (values.declared().find(unset.path) != nullptr && !values.is_left_out(unset.path) &&
           (unset.if_path.empty() || values.word(unset.if_path) == unset.is) && written.empty())

@@ -28,7 +28,7 @@ namespace {
 
 class ExplainCommand {
  public:
-  ExplainCommand(const ExplainOptions& options, const ScenarioText& text, explain::Overrides overrides)
+  ExplainCommand(const ExplainOptions& options, const ScenarioText& text, Overrides overrides)
       : options_(options), text_(text), overrides_(std::move(overrides)), progress_(options.progress) {
     if (const Page terminal = page(); terminal.breaks) layout_.width = terminal.width;
     layout_.shows_all = options.all;
@@ -164,7 +164,7 @@ class ExplainCommand {
 
   const ExplainOptions& options_;
   const ScenarioText& text_;
-  const explain::Overrides overrides_;
+  const Overrides overrides_;
   ExplainLayout layout_;
   ProgressLine progress_;
   LiveText live_;

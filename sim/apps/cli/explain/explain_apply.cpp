@@ -36,7 +36,7 @@ EditedText relocated_text(ScenarioText scenario, const std::filesystem::path& fo
 }  // namespace
 
 EditedText write_repaired(const std::string& path, const ScenarioText& source, const LoadOptions& options) {
-  EditedText text = moves::with_overrides(source, options).and_then([&](std::string edited) {
+  EditedText text = editing::with_overrides(source, options).and_then([&](std::string edited) {
     ScenarioText repaired = source;
     repaired.text = std::move(edited);
     return relocated_text(std::move(repaired), (std::filesystem::path(".") / path).parent_path());

@@ -5,7 +5,7 @@
 
 #include <tl/expected.hpp>
 
-#include "study/moves/overrides.h"
+#include "scenario/editing/overrides.h"
 
 namespace orrery::cli {
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "run/run_file/sqlite.h"
+#include "scenario/language/settings.h"
 #include "study/experiment/experiment.h"
 
 namespace orrery::experiment {
@@ -56,7 +57,6 @@ class StoredLevels {
   std::map<std::pair<std::string, std::string>, std::int64_t> scenarios_;  // by name and text
 };
 
-using Overrides = std::vector<std::pair<std::string, std::string>>;
 Overrides read_overrides(const Database& database, std::int64_t level);
 void write_overrides(Database& database, std::int64_t level, const Overrides& overrides);
 

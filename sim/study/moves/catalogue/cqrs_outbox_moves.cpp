@@ -8,6 +8,7 @@
 #include "parts/kit/store_operations.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/handlers.h"
 #include "study/moves/rewiring.h"
 #include "study/moves/site.h"
 
@@ -79,13 +80,6 @@ bool keep_consumers_working(Rewiring& edit, const Link& publish) {
   return true;
 }
 
-void erase_steps_to(YamlNode& node, const std::string& target) {
-  std::erase_if(node.items,
-                [&](const YamlNode& step) { return (step.is_text() ? step.text : text_at(step, "call")) == target; });
-  for (YamlEntry& entry : node.entries) erase_steps_to(entry.value, target);
-  std::erase_if(node.entries, [](const YamlEntry& entry) { return entry.key == "steps" && entry.value.items.empty(); });
-}
-
 // Removes the settings that have no effect without a call. False if the entry has none.
 bool erase_settings_of_calls(YamlNode& entry, const NodeKind& kind) {
   const std::size_t before = entry.entries.size();
@@ -103,7 +97,8 @@ void stop_publishing(Rewiring& edit, const Link& publish) {
     erase(entry.find("calls")->value, publish.to->name);
   else
     erase(entry, "publishes_to");
-  if (!service.handlers.empty()) erase_steps_to(entry.find("handles")->value, publish.to->name);
+  if (!service.handlers.empty())
+    editing::editHandlers(entry.find("handles")->value, editing::erasingSteps(publish.to->name));
   // No override removes a single setting, so this replaces the group.
   if (service.values.calls().size() == 1 && erase_settings_of_calls(entry, *service.kind))
     return edit.set(service, "", flow_yaml(entry));

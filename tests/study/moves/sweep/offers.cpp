@@ -49,7 +49,7 @@ std::string load_problem(const Scenario& before, const tl::expected<Scenario, Di
 }
 
 std::string text_problem(ScenarioText source, const Scenario& before, const Scenario& after) {
-  const EditedText edited = with_overrides(source, {after.variant, after.overrides});
+  const EditedText edited = editing::with_overrides(source, {after.variant, after.overrides});
   if (!edited) return "no text: " + edited.error();
   for (const std::string_view line : parts_between(source.text, "\n"))
     if (const std::size_t at = line.find("# "); at != line.npos && edited->find(line.substr(at)) == line.npos)

@@ -52,7 +52,7 @@ class HandEdits {
   void set_everywhere(bool is_policy, const std::string& key, const std::string& value) const {
     YamlNode all = design_.tree;
     for (const std::string& prefix : prefixes(is_policy)) {
-      const moves::Overrides change{{prefix + key, value}};
+      const Overrides change{{prefix + key, value}};
       if (const auto one = overridden(design_.tree, change)) add(fmt::format("{}{} = {}", prefix, key, value), *one);
       all = overridden(all, change).value_or(all);
     }
@@ -62,7 +62,7 @@ class HandEdits {
   void change_what_is_fixed() const {
     set_everywhere(false, "arrivals", "poisson rate=0.37/s");
     set_everywhere(false, "service_time", "1us");
-    for (const auto& [key, value] : moves::Overrides{{"faults", "[]"}, {"run_for", "1ms"}, {"expect", "[]"}}) {
+    for (const auto& [key, value] : Overrides{{"faults", "[]"}, {"run_for", "1ms"}, {"expect", "[]"}}) {
       YamlNode tree = design_.tree;
       put(tree, key, value_node(value));
       add(fmt::format("{} = {}", key, value), tree);
@@ -74,9 +74,9 @@ class HandEdits {
   void avoid(const YamlEntry& group) const {
     // A group that a part added can have any name, and the design may be honest without it.
     const bool is_of_start = has_spot(challenge_.start_tree, {group.key});
-    if (const auto renamed = parse_map(builder::withGroupRenamed(design_.text, group.key, "renamed").value_or(""));
-        renamed && is_of_start)
-      add("rename " + group.key, *renamed);
+    YamlNode renamed = design_.tree;
+    builder::renameGroup(renamed, group.key, "renamed");
+    if (is_of_start) add("rename " + group.key, renamed);
     YamlNode bypassed = design_.tree;
     YamlNode& system = bypassed.find("system")->value;
     for (YamlEntry& caller : system.entries)

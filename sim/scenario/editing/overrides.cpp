@@ -1,5 +1,5 @@
 // The overrides are first placed in the file's tree, and the text is then edited to match that tree.
-#include "study/moves/overrides.h"
+#include "scenario/editing/overrides.h"
 
 #include <algorithm>
 
@@ -18,7 +18,7 @@
 #include "scenario/language/settings.h"
 #include "scenario/migration/migration.h"
 
-namespace orrery::moves {
+namespace orrery::editing {
 
 namespace {
 
@@ -26,9 +26,7 @@ namespace {
 using VariantSet = std::vector<YamlEntry>;
 
 bool apply_entry(YamlNode& root, const YamlEntry& change) {
-  const auto setting = find_setting(root, change.key, &change.value);
-  if (setting) apply_setting(root, *setting, change.value);
-  return setting.has_value();
+  return set_path(root, change.key, change.value).has_value();
 }
 
 // As in the loader, a policy that is switched off must also hold against a default that a later change adds.
@@ -126,27 +124,17 @@ void follow_redirected_call(std::string& path, const YamlNode& before, const Yam
   path = path_from_keys(keys);
 }
 
-void update_knobs(YamlNode& root, const YamlNode& file) {
+// Without a chosen variant the overrides follow each variant, so what it sets in a removed part has no effect.
+void update_paths(YamlNode& root, const YamlNode& file, bool has_variants_too) {
   if (YamlEntry* knobs = root.find("knobs"))
     for (YamlNode& knob : knobs->value.items)
       if (YamlEntry* path = knob.find("path")) follow_redirected_call(path->value.text, file, root);
-  drop_lost_knobs(root, file);
-}
-
-// Without a chosen variant the overrides follow each variant, so what it sets in a removed part has no effect.
-void update_variants(YamlNode& root, const YamlNode& file) {
-  YamlEntry* variants = root.find("variants");
-  if (variants == nullptr) return;
-  for (YamlNode& variant : variants->value.items)
-    if (YamlEntry* set = variant.find("set")) {
-      VariantSet kept;
-      YamlNode merged = root;
-      for (YamlEntry change : set->value.entries) {
-        follow_redirected_call(change.key, file, root);
-        if (apply_entry(merged, change)) kept.push_back(std::move(change));
-      }
-      set->value.entries = std::move(kept);
-    }
+  if (!has_variants_too) return drop_lost_knobs(root, file);
+  if (YamlEntry* variants = root.find("variants"))
+    for (YamlNode& variant : variants->value.items)
+      if (YamlEntry* set = variant.find("set"))
+        for (YamlEntry& change : set->value.entries) follow_redirected_call(change.key, file, root);
+  drop_lost_paths(root, file);
 }
 
 // A removed fault leaves `none`, which is needed only if a later fault is named by its position.
@@ -199,28 +187,31 @@ YamlNode overridden_tree(const YamlNode& file, const LoadOptions& options, Way w
   for (const YamlEntry& change : changes)
     tree = with_change_placed(std::move(tree), change, way == Way::natural || options.variant.empty());
 
-  if (YamlNode* variant = variant_node(tree.base, options.variant))
+  YamlNode* variant = variant_node(tree.base, options.variant);
+  if (variant != nullptr)
     put_set(*variant, std::move(tree.set));
-  else if (way == Way::natural)
-    update_variants(tree.base, file);
-  else
+  else if (way == Way::strict)
     override_variants(tree.base, file, changes);
-  update_knobs(tree.base, file);
+  update_paths(tree.base, file, variant == nullptr && way == Way::natural);
   if (way == Way::natural) drop_removed_faults(tree.base);
   return std::move(tree.base);
 }
 
-EditedText commented_out(const std::string& text, const YamlPath& path, const YamlNode& value) {
-  // JSON has no comments, but the loader ignores keys that begin with x-.
-  if (is_json(text))
-    return without_yaml_key(text, path).and_then([&](const std::string& rest) {
-      return with_yaml_value(rest, {"x-" + path.back()}, flow_yaml(value));
-    });
-  return without_yaml_key(text, path).map([&](const std::string& rest) {
-    return fmt::format("{1}{0}# This refers to a part that was removed or replaced.{0}# {2}: {3}{0}",
-                       text.find('\r') == std::string::npos ? "\n" : "\r\n", rest, fmt::join(path, "."),
-                       flow_yaml(value));
-  });
+// The outdated values become comments. JSON has none, but the loader ignores keys that begin with x-.
+EditedText with_tree_and_notes(const std::string& text, YamlNode root, const std::vector<YamlPath>& outdated) {
+  std::string notes;
+  for (const YamlPath& path : outdated) {
+    if (yaml_at(root, path) == nullptr) continue;
+    const YamlNode value = *yaml_at(root, path);
+    erase_at(root, path);
+    if (is_json(text))
+      put(root, "x-" + path.back(), value);
+    else
+      notes +=
+          fmt::format("{0}# This refers to a part that was removed or replaced.{0}# {1}: {2}{0}",
+                      text.find('\r') == std::string::npos ? "\n" : "\r\n", fmt::join(path, "."), flow_yaml(value));
+  }
+  return with_tree(text, root).map([&](const std::string& edited) { return edited + notes; });
 }
 
 // An override that repeats a single value changes nothing in the tree, but it confirms that value.
@@ -228,7 +219,7 @@ std::string with_confirmations(std::string text, const Overrides& overrides) {
   if (marked_values(text).empty()) return text;
   const YamlNode root = parse_map(text).value_or(empty_map());
   for (const auto& [path, value] : overrides) {
-    const YamlPath keys = editing::withPositions(root, spell_path(root, path).file_keys);
+    const YamlPath keys = withPositions(root, spell_path(root, path).file_keys);
     if (const YamlNode* node = yaml_at(root, keys); node != nullptr && node->is_text() && node->text == value)
       text = without_mark(text, keys);
   }
@@ -255,10 +246,7 @@ EditedText with_overrides(const ScenarioText& source, const LoadOptions& options
   for (const std::vector<YamlPath>& outdated :
        std::vector<std::vector<YamlPath>>{{}, {result}, {claim}, {result, claim}})
     for (const Way way : {Way::natural, Way::strict}) {
-      text = with_tree(current, overridden_tree(file, options, way));
-      for (const YamlPath& path : outdated)
-        if (const YamlNode* value = yaml_at(file, path); text && value != nullptr)
-          text = commented_out(*text, path, *value);
+      text = with_tree_and_notes(current, overridden_tree(file, options, way), outdated);
       if (!text) continue;
       ScenarioText edited = source;
       edited.text = with_confirmations(*text, options.overrides);
@@ -269,4 +257,25 @@ EditedText with_overrides(const ScenarioText& source, const LoadOptions& options
   return text;
 }
 
-}  // namespace orrery::moves
+EditedText with_unchecked_overrides(const ScenarioText& source, const LoadOptions& options) {
+  if (options.overrides.empty()) return source.text;
+  if (EditedText valid = with_overrides(source, options)) return valid;
+  return with_edit(migration::editable_text(source.text),
+                   [&](YamlNode& file) { file = overridden_tree(file, options, Way::natural); });
+}
+
+void drop_lost_paths(YamlNode& file, const YamlNode& before) {
+  drop_lost_knobs(file, before);
+  if (YamlEntry* variants = file.find("variants"))
+    for (YamlNode& variant : variants->value.items)
+      if (YamlEntry* set = variant.find("set")) {
+        VariantSet kept;
+        YamlNode now = file, old = before;
+        for (const YamlEntry& change : set->value.entries)
+          if (const bool was_valid = apply_entry(old, change); apply_entry(now, change) || !was_valid)
+            kept.push_back(change);
+        set->value.entries = std::move(kept);
+      }
+}
+
+}  // namespace orrery::editing
