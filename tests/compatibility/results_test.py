@@ -209,10 +209,12 @@ class ResultsWithRenamedEvents(ProgramTest):
         self.assertEqual((self.folder / OLD).read_bytes(), before)
 
     def test_a_batch_renames_all_that_is_stored(self) -> None:
-        figures, diagnoses = self.sql(OLD, "SELECT * FROM figures"), self.sql(OLD, "SELECT count(*) FROM diagnoses")
+        # Invariants that have become one share a row.
+        totals = "SELECT level, seed, kind, round(sum(value), 6) FROM diagnoses WHERE level < 3 GROUP BY 1, 2, 3"
+        figures, diagnoses = self.sql(OLD, "SELECT * FROM figures"), self.sql(OLD, totals)
         self.orrery("batch", "leader-election/first-election", "--seeds=1..1", "--part=1/2", "--out=old")
         self.assertEqual(self.sql(OLD, "SELECT * FROM figures WHERE level < 3"), figures)
-        self.assertEqual(self.sql(OLD, "SELECT count(*) FROM diagnoses WHERE level < 3"), diagnoses)
+        self.assertEqual(self.sql(OLD, totals), diagnoses)
         for table in ("settings", "measures", "runs", "diagnoses", "level_factors", "batch", "results"):
             self.assertNotRegex(str(self.sql(OLD, f"SELECT * FROM {table}")), OLD_NAMES)
         path = "system.store.delivery.max_attempts"

@@ -24,7 +24,7 @@ TEST_CASE("a hundred hostile seeds keep every invariant, and make progress when 
   CHECK(failures.empty());
   CHECK(undecided <= 2);
   CHECK(runs == seeds.last);
-  REQUIRE(exercised.size() == 10);
+  REQUIRE(exercised.size() == 11);
   for (const auto& [invariant, count] : exercised) {
     INFO(invariant);
     CHECK(count >= runs);

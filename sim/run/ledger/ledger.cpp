@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "parts/data/log_capture.h"
+#include "parts/events/event_sourcing_events.h"
 #include "parts/kit/setting_condition.h"
 #include "parts/kit/store_operations.h"
 #include "parts/kit/story_clock.h"
@@ -59,6 +60,8 @@ void Ledger::on_record(const Record& record) {
     case RecordKind::event:
       if (record.name == kLogPositionGone.id())
         book_.nodes[index(book_.topology.reader_of(record.node))].is_stuck = true;
+      if (const auto command = event_sourcing::kCommandAcknowledged.in(record))
+        require_write({command->client, command->operation}, *book_.topology.of(record.node).group);
       break;
     case RecordKind::started: {
       Instant& started = book_.nodes[index(book_.topology.reader_of(record.node))].started;
@@ -90,6 +93,16 @@ void Ledger::on_restarted(NodeId node) {
   if (replication_of(*group.kind) == StoreRole::Replication::leaderless &&
       std::ranges::none_of(group.nodes, [&](NodeId one) { return book_.nodes[index(one)].is_down; }))
     audit_leaderless(book_, world_, group);
+}
+
+// The client's own path may not show which store must have the write, as behind a facade. A step's retry is another
+// operation, and its first attempt may be the one that is stored.
+void Ledger::require_write(const Origin& origin, const GroupSpec& server) {
+  Entry* entry = book_.find(origin);
+  if (entry != nullptr && !is_query(entry->write.name) &&
+      book_.topology.of(origin.client).group->kind->has_operations && !book_.is_written(*entry, server) &&
+      std::ranges::count(entry->unwritten, &server) == 0)
+    entry->unwritten.push_back(&server);
 }
 
 void Ledger::open(const Record& invoked) {

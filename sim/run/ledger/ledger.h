@@ -84,6 +84,7 @@ class Ledger final : public Sink, private Witness, private Journal {
     if (Entry* entry = book_.find(background_.ended(id))) settle_if_done(*entry);
   }
 
+  void require_write(const Origin& origin, const GroupSpec& server);
   void open(const Record& invoked);
   void close(const Record& outcome);
   void acknowledge(Entry& entry, RecordId record);

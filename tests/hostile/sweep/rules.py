@@ -114,7 +114,7 @@ RULES = [
          lambda f: any(data not in (None, "none") and (count or 1) > 1
                        for data, count in zip(f.values("service", "data"), f.values("service", "count")))),
 
-    Rule("`abandon-shard` drops a shard's data", f"{MIGRATED} {EVENTS} one-owner no-duplicate-writes",
+    Rule("`abandon-shard` drops a shard's data", f"{MIGRATED} {EVENTS} one-owner",
          lambda f: f.commands("abandon-shard")),
     Rule("`hand_over: redis` replicates asynchronously", SESSION,
          lambda f: f.has("shard", "hand_over", "redis") and (f.hit("shard") or f.commands("cluster-failover"))),
@@ -153,15 +153,11 @@ RULES = [
     Rule("`flush_delay` acknowledges a write that is only in memory", f"{MIGRATED} {EVENTS}",
          lambda f: f.has("database", "flush_delay") and f.hit("database", ENDS)),
     Rule("`idempotent: false` applies every attempt of a call",
-         f"exactly-once no-duplicate-writes linearizability {SESSION}",
+         f"exactly-once linearizability {SESSION}",
          lambda f: f.has("*", "calls.*.idempotent", False)),
-    Rule("`event_ids: fresh`", "no-duplicate-writes", lambda f: f.has("command-handler", "event_ids", "fresh")),
     Rule("`expects: nothing`", "valid-aggregates", lambda f: f.has("command-handler", "expects", "nothing")),
     Rule("`history: since-snapshot`, `delete-stream` and `truncate-stream` delete events", EVENTS,
          lambda f: f.has("event-store", "history", "since-snapshot") or f.commands("delete-stream truncate-stream")),
-    Rule("`idempotent` deduplicates only in one running handler", "no-duplicate-writes",
-         lambda f: f.hit("event-handler", ENDS) or f.has_several("event-handler")
-         or f.has("event-handler", "idempotent", False)),
     Rule("`begins_at` with `start_from: earliest` replays old events", "no-old-events",
          lambda f: f.has("event-handler", "begins_at") and not f.has("event-handler", "start_from", "latest")),
 
@@ -186,7 +182,7 @@ RULES = [
          lambda f: f.has("mqtt-client", "client_id", "shared") and f.has_several("mqtt-client")),
 
     Rule("A facade without `captures`", SESSION, lambda f: f.has("facade", "captures", None)),
-    Rule("`dual_writes`", f"{MIGRATED} single-system-of-record exactly-once no-duplicate-writes",
+    Rule("`dual_writes`", f"{MIGRATED} single-system-of-record exactly-once",
          lambda f: f.has("facade", "dual_writes", "waited-for", "in-background")),
     Rule("With `feed.outbox: false`, a crash hides writes from a change capture", MIGRATED,
          lambda f: f.has("service", "feed.outbox", False) and f.hit("service", ENDS) and f.has("change-capture")),

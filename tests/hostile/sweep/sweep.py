@@ -35,7 +35,9 @@ class Report:
             # The ledger explains its own violations.
             own = [violation["text"] for violation in invariant["first_violations"]
                    if not violation["text"].endswith(tuple(incident["text"] for incident in incidents))]
-            if own:
+            if own and invariant["name"] == "no-duplicate-writes":
+                self.risks.add("work is repeated")
+            elif own:
                 self.add(invariant["name"], own[0])
         for incident in incidents:
             # The ledger blames the source for whatever a rebuilt view lacks, so a rule must confirm it.

@@ -83,12 +83,12 @@ class Sweep(unittest.TestCase):
             self.assertLessEqual({("loss", server), ("delay", server)}, drawn)
 
     def test_a_rule_explains_only_its_invariants_and_only_with_its_setting(self):
-        scenario = {"system": {"bank": {"kind": "command-handler", "event_ids": "fresh"}}, "faults": [],
+        scenario = {"system": {"bank": {"kind": "command-handler", "expects": "nothing"}}, "faults": [],
                     "nemesis": {"of": ["bank"], "kinds": ["crash"]}}
-        self.assertIsNotNone(rules.explanation(scenario, "no-duplicate-writes"))
+        self.assertIsNotNone(rules.explanation(scenario, "valid-aggregates"))
+        self.assertIsNone(rules.explanation(scenario, "dense-versions"))
+        scenario["system"]["bank"]["expects"] = "version"
         self.assertIsNone(rules.explanation(scenario, "valid-aggregates"))
-        scenario["system"]["bank"]["event_ids"] = "command"
-        self.assertIsNone(rules.explanation(scenario, "no-duplicate-writes"))
 
     @suite.long
     def test_the_command_line(self):

@@ -85,7 +85,8 @@ Maker as() {
 
 // The expectations and the invariants that fail on a quiet day.
 std::string violation(std::string_view group_name, const Maker& make) {
-  auto scenario = load_scenario(ORRERY_SOURCE_DIR "/scenarios/composed/shop.yaml");
+  auto scenario =
+      load_scenario(ORRERY_SOURCE_DIR "/scenarios/composed/shop.yaml", {.variant = "quiet-day", .overrides = {}});
   REQUIRE(scenario);
   Group& group = *std::ranges::find(scenario->groups, group_name, &Group::name);
   NodeKind kind = *group.kind;
@@ -106,12 +107,12 @@ TEST_CASE("a planted bug at each hop of the shop breaks an invariant of the ledg
   for (const std::string_view hop :
        sample(std::array{"proxy", "front", "facade", "monolith", "orders", "router", "shard"}, 7)) {
     INFO(hop);
-    CHECK(violation(hop, with(confirms_at_once)).contains("no-lost-writes"));
+    CHECK_THAT(violation(hop, with(confirms_at_once)), Catch::Contains("no-lost-writes"));
   }
-  CHECK(violation("relay", as<MiscountingRelay<copies_of<0>>>()).contains("no-lost-writes"));
-  CHECK(violation("relay", as<MiscountingRelay<copies_of<2>>>()).contains("no-duplicate-writes of relay"));
-  CHECK(violation("news", with(corrupts_a_message)).contains("copies-agree"));
-  CHECK(violation("page", with(skips_a_message)).contains("no-lost-writes"));
+  CHECK_THAT(violation("relay", as<MiscountingRelay<copies_of<0>>>()), Catch::Contains("no-lost-writes"));
+  CHECK_THAT(violation("relay", as<MiscountingRelay<copies_of<2>>>()), Catch::Contains("no-duplicate-writes of relay"));
+  CHECK_THAT(violation("news", with(corrupts_a_message)), Catch::Contains("view-matches-source"));
+  CHECK_THAT(violation("page", with(skips_a_message)), Catch::Contains("no-lost-writes"));
 }
 
 }  // namespace orrery::test

@@ -66,7 +66,7 @@ class DamageSaidTest(ProgramTest):
     def test_a_search_finds_and_shrinks_damage(self):
         search = ("fuzz", CHARGE, *FUZZ)
         finding, = self.json(*search, "--first", codes=(1,))["findings"]
-        self.assertEqual((finding["name"], finding["example"]["after"]["faults"]), ("repeated effects at cards", 1))
+        self.assertEqual((finding["name"], finding["example"]["after"]["faults"]), ("no-duplicate-writes", 1))
         self.assertIn(finding["name"], self.text("run", finding["example"]["file"], "--quiet", codes=(1,)))
         self.assertEqual(self.json(*search, *DURABLE, codes=(0,))["variants"][0]["damage"], [])
 

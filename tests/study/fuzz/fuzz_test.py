@@ -65,7 +65,7 @@ class Fuzz(SearchTest):
         self.assertEqual({case.get("name") for case in cases}, violated)
         printed = self.orrery(*search, codes=(1,)).stdout
         self.assertNotRegex(printed.partition("Held")[2], "|".join(violated))
-        self.assertIn("Verdict  4 of 5 runs failed, with 3 kinds of failure", printed)
+        self.assertIn("Verdict  4 of 5 runs failed, with 2 kinds of failure", printed)
 
     def test_a_sound_design_has_no_finding_and_leaves_no_file(self):
         report = self.fuzz("dual.yaml", "--set", "system.orders.feed.outbox=true", runs=30, codes=(0,))

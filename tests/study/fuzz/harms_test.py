@@ -4,7 +4,6 @@ from xml.etree import ElementTree
 
 from search_harness import DUAL_WRITE, QUEUE, SearchTest
 
-# No invariant forbids the repetition.
 RETRIED_EFFECT = """orrery: 1
 title: A retry without an idempotency key
 run_for: 10s
@@ -16,6 +15,21 @@ system:
   mail: { kind: service, effects: true, service_time: 20ms }
 """
 REPEATED = "repeated effects at mail"
+ONCE = "no-duplicate-writes"
+# No invariant forbids a half-done operation.
+TWO_EFFECTS = """orrery: 2
+title: Two effects of one request
+run_for: 10s
+system:
+  user: { kind: client, arrivals: constant rate=10/s, calls: { api: { timeout: 1s } } }
+  api:
+    kind: service
+    calls: { mail: { timeout: 200ms }, post: { timeout: 200ms } }
+    handles: { request: { steps: [mail, post] } }
+  mail: { kind: service, effects: true }
+  post: { kind: service, effects: true }
+accept: [failed requests]
+"""
 PAUSES = ("--kinds", "pause", "--shrink-runs", 30)
 OUTAGE = "faults: [{ at: 1s, slow: server, factor: 2, for: 1s }, { at: 3s, kill: server, for: 3s }]\n"
 
@@ -29,10 +43,10 @@ class Harms(SearchTest):
         self.write("s.yaml", RETRIED_EFFECT)
         finding, = self.fuzz("s.yaml", *PAUSES, "--junit=out.xml", codes=(1,))["findings"]
         line = f"accept: [{REPEATED}]"
-        self.assertEqual((finding["kind"], finding["name"], finding["accept_line"]), ("damage", REPEATED, line))
+        self.assertEqual((finding["kind"], finding["name"], finding["accept_line"]), ("invariant", ONCE, line))
         self.assertEqual(finding["example"]["after"]["faults"], 1)
         self.reproduce(finding)
-        self.assertIn(line, self.cases("failure")[f"no {REPEATED}"].text)
+        self.assertIn(line, self.cases("failure")[ONCE].text)
         self.assertIn(f" {line}\n", self.orrery("fuzz", "s.yaml", *PAUSES, "--first", "-q", codes=(1,)).stdout)
 
         self.write("s.yaml", f"{RETRIED_EFFECT}{line}\n")
@@ -40,6 +54,12 @@ class Harms(SearchTest):
                       self.orrery("fuzz", "s.yaml", *PAUSES, "--runs=8", "--junit=out.xml").stdout)
         self.assertIn(f"no {REPEATED}", self.cases("skipped"))
         self.assertEqual(self.fuzz("s.yaml", *PAUSES, codes=(0,))["variants"][0]["accepted"], [REPEATED])
+
+    def test_damage_without_an_invariant_is_a_failure_of_its_own(self):
+        self.write("s.yaml", TWO_EFFECTS)
+        finding, = self.fuzz("s.yaml", "--kinds", "crash", "--shrink-runs", 30, "--first", codes=(1,))["findings"]
+        self.assertEqual((finding["kind"], finding["name"]), ("damage", "half-done operations at api"))
+        self.reproduce(finding)
 
     def test_a_bound_accepts_damage_up_to_its_limit(self):
         self.write("s.yaml", RETRIED_EFFECT + "expect: [data_duplicated of mail <= 100000]\n")
@@ -61,7 +81,8 @@ class Harms(SearchTest):
         for text, name in (RETRIED_EFFECT + paused, REPEATED), (QUEUE + OUTAGE, "failed requests at user"):
             self.write("s.yaml", text)
             finding, = self.json("shrink", "s.yaml", "--jobs=1", codes=(1,))["findings"]
-            self.assertEqual((finding["name"], finding["example"]["after"]["faults"]), (name, 1))
+            self.assertEqual((finding["name"], finding["example"]["after"]["faults"]),
+                             (ONCE if name == REPEATED else name, 1))
             self.assertLess(finding["example"]["after"]["run_for_ns"], 10e9)
             self.reproduce(finding)
             self.write("s.yaml", f"{text}{finding['accept_line']}\n")
