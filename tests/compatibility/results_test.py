@@ -210,7 +210,7 @@ class ResultsWithRenamedEvents(ProgramTest):
 
     def test_a_batch_renames_all_that_is_stored(self) -> None:
         # Invariants that have become one share a row.
-        totals = "SELECT level, seed, kind, round(sum(value), 6) FROM diagnoses WHERE level < 3 GROUP BY 1, 2, 3"
+        totals = "SELECT level, seed, round(sum(value), 6) FROM diagnoses WHERE level < 3 GROUP BY 1, 2"
         figures, diagnoses = self.sql(OLD, "SELECT * FROM figures"), self.sql(OLD, totals)
         self.orrery("batch", "leader-election/first-election", "--seeds=1..1", "--part=1/2", "--out=old")
         self.assertEqual(self.sql(OLD, "SELECT * FROM figures WHERE level < 3"), figures)

@@ -100,6 +100,8 @@ void ViewMatchesSource::apply(std::size_t number, const Record& record) {
     change = &replayed;
   }
   check_count(number, record, change);
+  if (change == nullptr && !path_.has_publishers && projected.key >= 0 && projected.version > 0)
+    unknown_.try_emplace(projected.key, record);
   if (change == nullptr || (!may_skip_ && (change->store != projected.source || change->position == kNoPosition)))
     return;
   View& view = shown_[number];
@@ -135,10 +137,21 @@ void ViewMatchesSource::check_count(std::size_t number, const Record& record, co
 
 void ViewMatchesSource::on_finish(Instant end) {
   commits_.finish();
+  check_origins(end);
   for (std::size_t number = 0; number < shown_.size(); ++number) {
     for (const auto& [entity, change] : commits_.forgotten()) check_end(number, change, end);
     for (const Commit& change : commits_.commits()) check_end(number, change, end);
   }
+}
+
+// A store can record a commit after a view has applied it, or erase it again. But it must have had the entity.
+void ViewMatchesSource::check_origins(Instant end) {
+  if (unknown_.empty() || commits_.commits().empty()) return;
+  for (const Commit& change : commits_.commits()) unknown_.erase(change.entity);
+  for (const auto& [entity, record] : unknown_)
+    if (!commits_.forgotten().contains(entity) && end - record.time > Duration::seconds(1))
+      violate(record, fmt::format("{} has applied a change to entity {}, which no store has changed",
+                                  views_.name(record.node), entity));
 }
 
 // The latest changes may still fill a gap. An entity that the view does not show may belong to another instance.

@@ -40,6 +40,7 @@ class ViewMatchesSource final : public Checker {
   bool may_forget(const Commit& change) const;
   void apply(std::size_t view, const Record& record);
   void check_end(std::size_t view, const Commit& change, Instant end);
+  void check_origins(Instant end);
   void check_count(std::size_t view, const Record& record, const Commit* change);
   bool is_first_report(std::size_t view, std::int64_t entity) { return reported_.insert({view, entity}).second; }
 
@@ -51,6 +52,7 @@ class ViewMatchesSource final : public Checker {
   CommitHistory commits_;
   std::size_t commits_kept_ = 0;  // by the latest forget_applied()
   FlatTable<bool> published_;  // with may_skip_: the operations that have a message at the broker
+  std::map<std::int64_t, Record> unknown_;  // by entity: the first applied change whose commit was not known
   std::vector<View> shown_;    // by view
   std::set<std::pair<std::size_t, std::int64_t>> reported_;
 };
