@@ -96,11 +96,11 @@ void Ledger::on_restarted(NodeId node) {
 }
 
 // The client's own path may not show which store must have the write, as behind a facade. A step's retry is another
-// operation, and its first attempt may be the one that is stored.
+// operation, and its first attempt may be the one that is stored. A copy of a stored write is no new application.
 void Ledger::require_write(const Origin& origin, const GroupSpec& server) {
   Entry* entry = book_.find(origin);
   if (entry != nullptr && !is_query(entry->write.name) &&
-      book_.topology.of(origin.client).group->kind->has_operations && !book_.is_written(*entry, server) &&
+      book_.topology.of(origin.client).group->kind->has_operations && entry->applications.empty() &&
       std::ranges::count(entry->unwritten, &server) == 0)
     entry->unwritten.push_back(&server);
 }

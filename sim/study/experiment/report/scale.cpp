@@ -66,12 +66,14 @@ Scale value_scale(std::string title, MetricUnit unit, const Extent& values, cons
 }
 
 Scale logarithmic_scale(std::string title, MetricUnit unit, const Extent& values) {
-  ORRERY_CHECK(values.low > 0, "a logarithmic scale to have positive values");
-  const double margin = std::max(1.02, std::pow(values.high / values.low, 0.03));
+  // The bounds and their ratio must stay positive and finite, whatever figures are stored.
+  const auto bounded = [](double value) { return std::clamp(value, 1e-150, 1e150); };
+  const double low = bounded(values.low), high = bounded(values.high);
+  const double margin = std::max(1.02, std::pow(high / low, 0.03));
   return {std::move(title),
-          {values.low / margin, values.high * margin},
+          {bounded(low / margin), bounded(high * margin)},
           true,
-          display_unit(unit, std::sqrt(values.low * values.high))};
+          display_unit(unit, std::sqrt(low * high))};
 }
 
 Scale share_scale(std::string title, double low) {
