@@ -32,6 +32,7 @@ class WrappedNode : public Node, protected Context, protected Storage {
   void on_stop(Context& ctx) override { handle(ctx, &Node::on_stop); }
   void on_reset(Context& ctx, NodeId peer) override { handle(ctx, &Node::on_reset, peer); }
   bool has_drained() const override { return real_->has_drained(); }
+  bool audit(Context& ctx, Audit& audit) override { return real_->audit(ctx, audit); }
 
  protected:
   template <class Handler, class... Arguments>
@@ -44,6 +45,7 @@ class WrappedNode : public Node, protected Context, protected Storage {
   void replace(std::unique_ptr<Node> real) { real_ = std::move(real); }
 
   NodeId self() const override { return ctx_->self(); }
+  Journal* journal() const override { return ctx_->journal(); }
   std::span<const NodeId> group(std::string_view name) const override { return ctx_->group(name); }
   std::span<const NodeId> peers() const override { return ctx_->peers(); }
   std::string_view zone(NodeId node) const override { return ctx_->zone(node); }
