@@ -10,6 +10,10 @@ namespace orrery {
 
 namespace {
 
+void allow_if(std::optional<DataIncident>& incident, bool is_allowed) {
+  if (incident) incident->is_expected = is_allowed;
+}
+
 class Allowances {
  public:
   Allowances(const Scenario& scenario, const Invariants& invariants, std::span<const MetricQuery* const> allowed,
@@ -26,10 +30,8 @@ class Allowances {
     for (DataAccount& account : data_.accounts) {
       for (DataIncident& loss : account.losses)
         loss.is_expected = allows_loss(loss.place) || allows_loss(account.loser(loss));
-      if (account.repeated)
-        account.repeated->is_expected =
-            allows("double_effects", account.group) || allows("data_duplicated", account.group);
-      if (account.broken_saga) account.broken_saga->is_expected = allows("sagas_broken", account.group);
+      allow_if(account.repeated, allows("double_effects", account.group) || allows("data_duplicated", account.group));
+      allow_if(account.broken_saga, allows("sagas_broken", account.group));
       for (DataAnomaly& one : account.anomalies)
         if (const Damage* damage = find_damage(one.anomaly))
           one.is_expected = allows(damage->metric, one.place) || allows(damage->metric, one.involves);
