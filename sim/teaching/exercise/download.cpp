@@ -137,7 +137,10 @@ Submissions split_package(const fs::path& package) try {
   if (!fs::is_directory(package, error) && !(is_archive(package) && fs::is_regular_file(package, error))) return {};
   Names ignored;
   const Names names = list_files(package, &ignored);
-  return split_download(package, names, ignored);
+  Submissions split = split_download(package, names, ignored);
+  const auto ahead = split.found.size() > 1 ? std::make_shared<const Files>(read_ahead(package)) : nullptr;
+  for (Submission& one : split.found) one.ahead = ahead;
+  return split;
 } catch (const PackagingProblem&) {
   return {};
 }

@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -26,8 +27,9 @@ struct Submission {
   std::map<std::string, std::string> members = {};  // by their name in the source, the names that the student gave
   Names ignored = {};                               // the student's other entries, as in list_files()
   std::string student = {}, student_id = {}, platform = {};
-  std::string doubt = {};      // one line, if the student's id is a guess
-  Attachment attachment = {};  // one of the student's; not an archive, if there is a choice
+  std::string doubt = {};                   // one line, if the student's id is a guess
+  Attachment attachment = {};               // one of the student's; not an archive, if there is a choice
+  std::shared_ptr<const Files> ahead = {};  // read_ahead() of the source
 
   bool is_whole_source() const { return members.empty() && ignored.empty(); }
 };

@@ -223,11 +223,23 @@ std::string GradeFolder::reason_to_keep(std::size_t position, const Grade& grade
   return stays + "the same files had more points at the same stages and seeds; --regrade replaces it";
 }
 
+GradeRow GradeFolder::row_for(const Grade& graded, const GradeRow& old) const {
+  GradeRow row = grade_row(graded);
+  row.insert(revision_.begin(), revision_.end());
+  for (const char* column : {"exercise", "program", "results"}) row[column] = cell_in(old, column);
+  return row;
+}
+
+// A resumed class repeats most of its rows. Rewriting the table for each would take quadratic time.
+bool GradeFolder::is_in_saved_table(std::size_t position, const Grade& graded) const {
+  if (std::error_code error; saved_at_ != fs::last_write_time(path_ / kGradesFile, error)) return false;
+  const GradeRow& row = place(position, saved_rows_);
+  return grade_table_text(exercise_, {row}) == grade_table_text(exercise_, {row_for(graded, row)});
+}
+
 std::string GradeFolder::update_table(output::OutputFolder& out, std::vector<GradeRow>& rows, GradeRow& row,
                                       const Grade& graded) const {
-  GradeRow old = std::exchange(row, grade_row(graded));
-  row.insert(revision_.begin(), revision_.end());
-  for (const char* column : {"exercise", "program", "results"}) row[column] = old[column];
+  GradeRow old = std::exchange(row, row_for(graded, row));
   for (GradeRow& any : rows) {
     if (!is_of_exercise(any)) continue;
     const std::string difference = revision_difference(any, revision_);
@@ -256,10 +268,13 @@ std::string GradeFolder::update_table(output::OutputFolder& out, std::vector<Gra
 tl::expected<std::string, std::string> GradeFolder::save(std::size_t position, Grade& graded, bool is_partial) const {
   output::OutputFolder out(path_, {.resembles = resembles_grades});
   out.lock();
-  std::vector<GradeRow> rows = read_rows();
+  const bool is_in_table = is_in_saved_table(position, graded);
+  if (!is_in_table) saved_rows_ = read_rows();
+  saved_at_.reset();
+  std::vector<GradeRow>& rows = saved_rows_;
   GradeRow& row = place(position, rows);
   if (!is_partial && submissions_.size() == 1) vacate_top(out, rows, row);
-  std::string note = is_partial ? "" : update_table(out, rows, row, graded);
+  std::string note = is_partial || is_in_table ? "" : update_table(out, rows, row, graded);
 
   std::set<fs::path> folders{subfolder_in(row["results"])};
   if (submissions_.size() == 1) folders.emplace();
@@ -278,7 +293,10 @@ tl::expected<std::string, std::string> GradeFolder::save(std::size_t position, G
       one.example_file = *file;
     }
   }
-  if (!is_partial) out.add(record_name(position, graded), record_text(exercise_, graded, revision_));
+  if (!is_partial) {
+    const std::string name = record_name(position, graded), record = record_text(exercise_, graded, revision_);
+    if (!is_in_table || output::file_content(path_ / name) != record) out.add(name, record);
+  }
   // The command that plays a failure needs the files. The digest keeps those of different attempts apart.
   if (Unpacked& unpacked = graded.unpacked;
       !unpacked.is_in_place && std::ranges::count(graded.stages, Verdict::failed, &StageGrade::verdict) > 0) {
@@ -292,7 +310,10 @@ tl::expected<std::string, std::string> GradeFolder::save(std::size_t position, G
     out.remove({}, [](std::string_view name) { return name == kGradescopeFile; });
     remove_failures({});
   }
-  return out.commit().map([&] { return note; });
+  return out.commit().map([&] {
+    if (std::error_code error; !is_partial) saved_at_ = fs::last_write_time(path_ / kGradesFile, error);
+    return note;
+  });
 }
 
 std::vector<std::string> GradeFolder::mixed_revisions() const {

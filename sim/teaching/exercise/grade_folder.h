@@ -62,6 +62,8 @@ class GradeFolder {
   std::string update_table(output::OutputFolder& out, std::vector<GradeRow>& rows, GradeRow& row,
                            const Grade& graded) const;
   void vacate_top(output::OutputFolder& out, std::vector<GradeRow>& rows, const GradeRow& successor) const;
+  GradeRow row_for(const Grade& graded, const GradeRow& old) const;
+  bool is_in_saved_table(std::size_t position, const Grade& graded) const;
   bool is_of_exercise(const GradeRow& row) const;
   std::vector<GradeRow> read_rows() const;
   std::string program_cell(const std::string& submission) const;
@@ -74,6 +76,9 @@ class GradeFolder {
   std::vector<std::string> submissions_, folders_;
   std::string seeds_, runtime_;
   GradeRow revision_;
+  // The table as save() has last left it, and the time of that file. Another process can replace the file.
+  mutable std::vector<GradeRow> saved_rows_;
+  mutable std::optional<std::filesystem::file_time_type> saved_at_;
 };
 
 }  // namespace orrery::exercise

@@ -22,6 +22,7 @@ namespace {
 constexpr std::size_t kEntriesMax = 200'000, kNameBytesMax = 1'000, kBlockBytes = 1U << 16U;
 // A tar file has no index, so listing it decompresses all of it.
 constexpr std::int64_t kTarBytesMax = std::int64_t{1} << 30U;
+constexpr std::int64_t kAheadFileBytesMax = 256 << 10, kAheadBytesMax = 64 << 20;
 
 // Such a name starts with the student's, which can start with a dot.
 bool is_from_moodle(const fs::path& part) {
@@ -170,7 +171,28 @@ Names list_files(const fs::path& package, Names* ignored) try {
   throw PackagingProblem{fmt::format("cannot read {}: {}", error.path1().string(), error.code().message()), true};
 }
 
-Files read_files(const fs::path& package, const Names& names, std::size_t& bytes, std::size_t mebibytes_max) {
+Files read_ahead(const fs::path& package) try {
+  Files files;
+  if (std::error_code error; fs::is_directory(package, error)) return files;
+  Names seen;
+  std::int64_t bytes = 0;
+  std::string block(kAheadFileBytesMax, '\0');
+  for_each_member(package, [&](const fs::path& name, archive* reader) {
+    if (!seen.insert(name).second) {
+      files.erase(name);
+    } else if (bytes < kAheadBytesMax) {
+      const la_ssize_t count = archive_read_data(reader, block.data(), block.size());
+      bytes += count >= 0 ? count : kAheadFileBytesMax;
+      if (count >= 0 && count < kAheadFileBytesMax) files[name] = block.substr(0, static_cast<std::size_t>(count));
+    }
+  });
+  return files;
+} catch (const PackagingProblem&) {
+  return {};
+}
+
+Files read_files(const fs::path& package, const Names& names, std::size_t& bytes, std::size_t mebibytes_max,
+                 const Files* ahead) {
   Files files;
   // Counts what arrives, because an archive can state any size.
   const auto read = [&](const std::string& name, const std::function<std::size_t(char*)>& read_block) {
@@ -188,6 +210,15 @@ Files read_files(const fs::path& package, const Names& names, std::size_t& bytes
       std::ifstream file(package / name, std::ios::binary);
       read(name, [&](char* block) { return static_cast<std::size_t>(file.read(block, kBlockBytes).gcount()); });
       if (!file.eof()) throw PackagingProblem{fmt::format("cannot read {}", (package / name).string()), true};
+    }
+  } else if (ahead != nullptr && std::ranges::all_of(names, [&](const auto& name) { return ahead->contains(name); })) {
+    for (const std::string& name : names) {
+      std::size_t done = 0;
+      read(name, [&](char* block) {
+        const std::size_t count = ahead->at(name).copy(block, kBlockBytes, done);
+        done += count;
+        return count;
+      });
     }
   } else if (!names.empty()) {
     for_each_member(package, [&](const fs::path& name, archive* reader) {

@@ -31,9 +31,12 @@ bool is_system_file(const std::filesystem::path& name);
 // `ignored` gets the other entries except system files, and each folder that is searched, with a final slash. With it,
 // a subfolder that cannot be read counts as empty.
 Names list_files(const std::filesystem::path& package, Names* ignored = nullptr);
-// Adds their size to `bytes`, which may not exceed `mebibytes_max`.
+// Each reading of an archive passes over all its entries. For one that many students share, this reads the small files
+// in one pass. It leaves out all that read_files() would refuse, and everything in a folder.
+Files read_ahead(const std::filesystem::path& package);
+// Adds their size to `bytes`, which may not exceed `mebibytes_max`. `ahead` is from read_ahead() of the same package.
 Files read_files(const std::filesystem::path& package, const Names& names, std::size_t& bytes,
-                 std::size_t mebibytes_max);
+                 std::size_t mebibytes_max, const Files* ahead = nullptr);
 
 // The bytes of a zip file. It has no dates, so equal files give equal bytes. The error is one line.
 tl::expected<std::string, std::string> zip_of(const Files& files);

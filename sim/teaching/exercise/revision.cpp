@@ -1,13 +1,13 @@
 #include "teaching/exercise/revision.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <fstream>
 #include <random>
 
 #include <fmt/format.h>
 
 #include "base/input/installation.h"
+#include "base/input/user_folders.h"
 #include "base/output/digest.h"
 #include "base/text/ascii.h"
 #include "base/text/text_encoding.h"
@@ -36,12 +36,7 @@ std::string without_returns(std::string text) {
 // If the key cannot be stored, each call gives another.
 std::string digest_key() {
   constexpr std::size_t kDigits = 64;
-  const char *const configuration = std::getenv("XDG_CONFIG_HOME"), *const home = std::getenv("HOME");
-  fs::path file;
-  if (configuration != nullptr && *configuration == '/')
-    file = fs::path(configuration) / "orrery/grading.key";
-  else if (home != nullptr)
-    file = fs::path(home) / ".config/orrery/grading.key";
+  const fs::path folder = user_configuration_folder(), file = folder.empty() ? folder : folder / "grading.key";
   std::string key = output::file_content(file).value_or("");
   if (key.size() >= kDigits) return key;
   for (std::random_device random; key.size() < kDigits;) key += fmt::format("{:08x}", random());

@@ -149,7 +149,7 @@ class Unpacker {
     if (result_.is_unreadable) return;
     result_.is_in_place = submission.is_whole_source() && (is_folder || !is_archive(source));
     result_.home = is_folder ? source : source.parent_path();
-    if (is_folder || is_archive(source)) return collect(source, submission.members, {});
+    if (is_folder || is_archive(source)) return collect(source, submission.members, {}, submission.ahead.get());
     const std::string name = source.filename();
     const fs::path folder = fs::absolute(source).parent_path();
     if (!is_program_file(source) || exercise_.parts.size() > 1) return collect(folder, {{name, name}}, {});
@@ -159,7 +159,7 @@ class Unpacker {
 
   // Reads the Python or YAML files; and, unless a program is among them, those of the archives, as if each were a
   // folder.
-  void collect(const fs::path& package, Members members, const fs::path& prefix) {
+  void collect(const fs::path& package, Members members, const fs::path& prefix, const Files* ahead = nullptr) {
     if (members.empty())
       for (const std::string& name : list_files(package)) members[name] = name;
     Names modules, archives, unread;
@@ -176,7 +176,7 @@ class Unpacker {
     }
     for (const std::string& member : unread) others_.insert(prefix / members[member]);
     find_saved_work(package, unread, work_);
-    for (auto& [member, content] : read_files(package, modules, program_bytes_, kProgramMebibytesMax)) {
+    for (auto& [member, content] : read_files(package, modules, program_bytes_, kProgramMebibytesMax, ahead)) {
       const std::string& given = members[member];
       const fs::path name = (prefix / (uses[plain_name(given)] == 1 ? plain_name(given) : given)).lexically_normal();
       // A download's names have lost their prefix, and what remains may start with anything.
@@ -195,7 +195,7 @@ class Unpacker {
     inner_archives_ += archives.size();
     if (inner_archives_ > kInnerArchivesMax)
       throw PackagingProblem{fmt::format("the submission has more than {} archives", kInnerArchivesMax)};
-    for (const auto& [member, content] : read_files(package, archives, archive_bytes_, kArchiveMebibytesMax)) {
+    for (const auto& [member, content] : read_files(package, archives, archive_bytes_, kArchiveMebibytesMax, ahead)) {
       output::ScratchFolder scratch;
       const auto file = scratch.file(fs::path(members[member]).filename());
       if (!file) throw PackagingProblem{file.error(), true};

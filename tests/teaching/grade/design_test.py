@@ -4,6 +4,7 @@ import re
 import shlex
 import shutil
 import zipfile
+from pathlib import Path
 from typing import Any
 
 import suite
@@ -102,6 +103,23 @@ class DesignTest(ProgramTest):
         graded = self.grade(SOLVED.replace("max_attempts: 6", "max_attempts: 2"), "--private-seeds", "7001..7300")
         self.assertEqual((graded["points"], graded["stages"][1]["private"]), (3, True))
         self.assertNotRegex(self.text("out/results.json"), r"7\d\d\d|Orders")
+
+    def test_resuming_a_class_takes_linear_work(self) -> None:
+        def bytes_so_far() -> int:
+            counts = dict(line.split(": ") for line in Path("/proc/self/io").read_text().splitlines())
+            return int(counts["rchar"]) + int(counts["wchar"])
+
+        def bytes_to_resume(size: int) -> int:
+            with zipfile.ZipFile(self.folder / "class.zip", "w") as download:
+                for number in range(size):
+                    download.writestr(f"Student_{number}_assignsubmission_file/a.yaml", f"{FORBIDDEN}# {number}\n")
+            command = ["grade", "shop.yaml", "class.zip", "--out", f"out{size}"]
+            self.orrery(*command, codes=(1,))
+            before = bytes_so_far()
+            self.assertEqual(self.orrery(*command, codes=(1,)).stdout.count("already graded"), size)
+            return bytes_so_far() - before
+
+        self.assertLess(bytes_to_resume(60), 6 * bytes_to_resume(12))
 
     def test_a_class_is_graded_and_resumed(self) -> None:
         files = {"a/design.yaml": "# Mine\n" + START, "a/final.yml": SOLVED, "a/shop.yaml": CHALLENGE,
