@@ -74,18 +74,29 @@ void CaseList::add_or_join(const Case& added) {
 
 // It merges pairs, but not across the widest gaps, which may divide two incidents.
 void CaseList::merge_neighbours() {
-  const auto sort_of = [&](const Case& one) {
-    return std::tuple(one.begin.since_start() / step_, one.evidence.clue, one.evidence.node, one.evidence.peer,
-                      one.operation, one.is_early);
+  // A case is large, so only its key is sorted.
+  struct Key {
+    std::tuple<std::int64_t, const Clue*, NodeId, NodeId, NameId, bool> sort;
+    std::int64_t first;
+    Case* one;
   };
-  std::ranges::sort(cases_, {}, [&](const Case& one) { return std::pair(sort_of(one), one.first); });
-  const auto gap_after = [&](std::size_t i) { return cases_[i + 1].first - cases_[i].first; };
+  std::vector<Key> keys;
+  keys.reserve(cases_.size());
+  for (Case& one : cases_)
+    keys.push_back({{one.begin.since_start() / step_, one.evidence.clue, one.evidence.node, one.evidence.peer,
+                     one.operation, one.is_early},
+                    one.first,
+                    &one});
+  std::ranges::sort(keys, [](const Key& one, const Key& other) {
+    return one.sort != other.sort ? one.sort < other.sort : one.first < other.first;
+  });
+  const auto gap_after = [&](std::size_t i) { return keys[i + 1].first - keys[i].first; };
   std::vector<Case> merged;
-  for (std::size_t i = 0; i < cases_.size(); ++i) {
-    Case& one = merged.emplace_back(cases_[i]);
-    if (i + 2 >= cases_.size() || sort_of(cases_[i + 2]) != sort_of(one) || gap_after(i) > 2 * gap_after(i + 1))
-      continue;
-    join(one, cases_[++i]);
+  merged.reserve(cases_.size());
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    Case& one = merged.emplace_back(std::move(*keys[i].one));
+    if (i + 2 >= keys.size() || keys[i + 2].sort != keys[i].sort || gap_after(i) > 2 * gap_after(i + 1)) continue;
+    join(one, *keys[++i].one);
   }
   cases_ = std::move(merged);
   merged_ = cases_.size();
