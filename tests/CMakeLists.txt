@@ -124,7 +124,7 @@ endfunction()
 # long test "NAME (long)"; see support/suite.py.
 function(orrery_python_test name script)
   cmake_parse_arguments(arg "" "" "ARGUMENTS;ENVIRONMENT" ${ARGN})
-  list(APPEND arg_ENVIRONMENT ORRERY_PROGRAM=$<TARGET_FILE:orrery> ORRERY_PYTHON=${Python3_EXECUTABLE}
+  list(APPEND arg_ENVIRONMENT ORRERY_PROGRAM=$<TARGET_FILE:orrery> ORRERY_PYTHON=${Python3_EXECUTABLE} ORRERY_REUSE=0
     PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/compatibility:${PROJECT_SOURCE_DIR}/tests/support)
   set(command COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${arg_ARGUMENTS})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${script})

@@ -43,6 +43,8 @@ JsonBody json_body(ChildBody<Result> body) {
   };
 }
 
+tl::expected<RunResult, RunError> read_run_result(const tl::expected<nlohmann::ordered_json, RunError>& json);
+
 template <class Result>
 tl::expected<Result, RunError> result_as(const tl::expected<nlohmann::ordered_json, RunError>& json) {
   return json.map([](const nlohmann::ordered_json& value) { return value.get<Result>(); });
@@ -51,14 +53,6 @@ tl::expected<Result, RunError> result_as(const tl::expected<nlohmann::ordered_js
 template <class Result>
 tl::expected<Result, RunError> launch_as(ChildBody<Result> body) {
   return result_as<Result>(launch_json(json_body(std::move(body))));
-}
-
-template <class Result>
-void launch_all_as(std::size_t count, const std::function<ChildBody<Result>(std::size_t number)>& body_of,
-                   const TellResult<Result>& tell, const LaunchOptions& options) {
-  launch_all_json(
-      count, [&](std::size_t number) { return json_body(body_of(number)); },
-      [&](std::size_t number, const auto& json) { return tell(number, result_as<Result>(json)); }, options);
 }
 
 // Of all launches of this process so far.

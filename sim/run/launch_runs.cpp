@@ -9,12 +9,6 @@ JsonBody run_body_as_json(RunBody body) {
   return [body = std::move(body)] { return body().map([](const RunResult& result) { return to_json(result); }); };
 }
 
-tl::expected<RunResult, RunError> read_run_result(const tl::expected<nlohmann::ordered_json, RunError>& json) {
-  if (!json) return tl::unexpected(json.error());
-  return result_from_json(*json).map_error(
-      [](const std::string& why) { return RunError{RunError::Kind::died, "the run's result cannot be read: " + why}; });
-}
-
 nlohmann::ordered_json story_json(const RunResult& result) {
   RunResult part;
   part.variant = result.variant;
@@ -23,6 +17,12 @@ nlohmann::ordered_json story_json(const RunResult& result) {
 }
 
 }  // namespace
+
+tl::expected<RunResult, RunError> read_run_result(const tl::expected<nlohmann::ordered_json, RunError>& json) {
+  if (!json) return tl::unexpected(json.error());
+  return result_from_json(*json).map_error(
+      [](const std::string& why) { return RunError{RunError::Kind::died, "the run's result cannot be read: " + why}; });
+}
 
 tl::expected<RunResult, RunError> launch(const RunBody& body) {
   return read_run_result(launch_json(run_body_as_json(body)));

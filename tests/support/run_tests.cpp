@@ -29,6 +29,8 @@ struct EmptyCaseListener final : Listener {
 CATCH_REGISTER_LISTENER(EmptyCaseListener)
 
 int orrery::test::run_tests(int argc, char** argv) {
+  // A search must not take its runs from another test, or leave them in the user's cache.
+  ::setenv("ORRERY_REUSE", "0", 1);
   const int code = Catch::Session().run(argc, argv);
   // A case that rewrites its golden file compares nothing.
   if (code != 0 || !has_empty_case || std::getenv("ORRERY_UPDATE_GOLDENS") != nullptr) return code;

@@ -40,7 +40,7 @@ std::string scaledArgument(const ParameterValues& arguments, const Parameter& ar
 LoadLevel loadLevelOf(const Scenario& scenario, double factor) {
   double rate = 0;
   std::int64_t users = 0;
-  bool varies = false;
+  bool varies = false, follows_responses = false;
   // Neither a surge nor a trace is part of the amount.
   bool is_base = std::ranges::any_of(scenario.faults, [](const Fault& one) { return one.verb->name == "overload"; });
   for (const Group& group : scenario.groups) {
@@ -53,11 +53,14 @@ LoadLevel loadLevelOf(const Scenario& scenario, double factor) {
     rate += group.count * factor * peak * (form == "sessions" ? arguments->number("requests") : 1);
     if (form == "closed") users += group.count * scaledCount(arguments->integer("outstanding"), factor);
     varies |= form == "burst" || form == "ramp";
+    follows_responses |= form == "closed" || form == "sessions";
     is_base |= form == "trace";
   }
-  if (rate == 0) return {static_cast<double>(users), counted_noun(users, "user")};
-  return {rate, (varies ? "up to " : "") + perSecondText(rate) +
-                    (users > 0 ? " and " + counted_noun(users, "user") : "") + (is_base ? " (base)" : "")};
+  if (rate == 0) return {static_cast<double>(users), counted_noun(users, "user"), follows_responses};
+  return {rate,
+          (varies ? "up to " : "") + perSecondText(rate) + (users > 0 ? " and " + counted_noun(users, "user") : "") +
+              (is_base ? " (base)" : ""),
+          follows_responses};
 }
 
 EditedText withLoadScaled(const Scenario& scenario, double factor) {

@@ -11,8 +11,9 @@
 namespace orrery::editing {
 
 struct LoadLevel {
-  double amount = 0;      // proportional to the load; 0 if there is none to scale
-  std::string text = {};  // "300/s and 12 users"
+  double amount = 0;               // proportional to the load; 0 if there is none to scale
+  std::string text = {};           // "300/s and 12 users"
+  bool follows_responses = false;  // some clients send a request only after the response to the previous one
 };
 
 // With a `factor`, it is the level that withLoadScaled() gives.

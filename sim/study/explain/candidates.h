@@ -30,6 +30,7 @@ struct Candidate : moves::Change {
   bool is_diagnosed = false;       // the finding names the very mechanism that it changes
   bool is_guess = false;           // no declaration and no variant says that it helps against anything
   bool weakens_safeguard = false;  // of the data, which another fault can need; it can be a cause, but no remedy
+  bool is_for_secondary = false;   // it is meant for a secondary finding, against which it runs no race
 
   bool is_capacity() const { return type == moves::Move::Type::capacity; }
   bool is_blamed_by(const RunFinding& finding) const {

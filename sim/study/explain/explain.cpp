@@ -124,10 +124,9 @@ void note_applied_writes(std::vector<Inquiry>& inquiries, const Reruns& reruns) 
 }
 
 // `is_examined`: each variant's own run has ended. `objection` is that to the first of them that does not pass.
-std::string closing_text(const Report& report, const Request& request, bool is_examined, const std::string& objection,
-                         bool has_minor) {
+std::string closing_text(const Report& report, const Request& request, bool is_interrupted, bool is_examined,
+                         const std::string& objection, bool has_minor) {
   const std::string runs = fmt::format("{} run{}", report.runs, report.runs == 1 ? "" : "s");
-  const bool is_interrupted = request.is_cancelled != nullptr && request.is_cancelled();
   const std::string stop =
       is_interrupted
           ? "The search was interrupted"
@@ -201,15 +200,15 @@ std::string suspect_text(const RunFinding& finding) {
 }
 
 tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const Request& request) {
-  const ParsedScenario parsed(text);
-  const auto variants = parsed.load_each(request.load);
+  const trials::Runner runner(text, request.runner);
+  const auto variants = runner.scenario().load_each(request.load);
   if (!variants) return tl::unexpected(RunError{RunError::Kind::input, variants.error().str()});
   Report report{text.name, request.load.variant, request.seed.value_or(variants->front().seed)};
   std::size_t examined = 0;
   std::string objection;
   std::vector<std::string> minor;
   for (const Scenario& scenario : *variants) {
-    Reruns reruns(parsed, scenario, request, report);
+    Reruns reruns(runner, scenario, request, report);
     reruns.run({Rerun()});
     std::vector<Inquiry> inquiries = reruns.result() != nullptr ? inquiries_of(reruns) : std::vector<Inquiry>();
     add_gauges(inquiries, reruns);
@@ -242,8 +241,9 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
     if (result != nullptr && objection.empty()) objection = objection_of(*result);
     if (!inquiries.empty() || report.is_cut_short) break;
   }
-  report.is_cut_short |= request.is_cancelled != nullptr && request.is_cancelled();
-  report.summary = closing_text(report, request, examined == variants->size(), objection, !minor.empty());
+  report.is_cut_short |= runner.is_cancelled();
+  report.summary =
+      closing_text(report, request, runner.is_cancelled(), examined == variants->size(), objection, !minor.empty());
   if (!minor.empty()) report.summary += fmt::format(" {}", fmt::join(minor, " "));
   report.summary = summary_with_assumptions(report);
   return report;

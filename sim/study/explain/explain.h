@@ -12,12 +12,12 @@
 #include <tl/expected.hpp>
 
 #include "run/findings/finding.h"
-#include "run/launch.h"
 #include "run/outcome.h"
 #include "scenario/editing/overrides.h"
 #include "scenario/loader.h"
 #include "study/explain/assumptions.h"
 #include "study/explain/cell_states.h"
+#include "study/trials/runner.h"
 
 namespace orrery::explain {
 
@@ -123,8 +123,8 @@ struct Report {
 struct Request {
   LoadOptions load = {};                   // without a variant, the first in which something goes wrong
   std::optional<std::uint64_t> seed = {};  // otherwise the scenario's
-  unsigned jobs = 1;                       // does not affect the report
-  std::size_t runs_max = 200;              // at least 1
+  trials::RunnerOptions runner = {};
+  std::size_t runs_max = 200;  // at least 1
   bool seeks_remedies = true;
   bool maps_limits = false;  // these runs do not count towards `runs_max`
   // Called after each run. `planned` grows as the search goes on. Returning false cancels it.
@@ -133,7 +133,6 @@ struct Request {
   // With `maps_limits`, its limits have only their axes until the remedies are final. Then it is called as the maps
   // fill.
   std::function<void(const Report& so_far)> on_result = {};
-  bool (*is_cancelled)() = nullptr;  // as for launch_all
 };
 
 // Blocks until the report is complete. An invalid scenario gives RunError::Kind::input with the text to show.

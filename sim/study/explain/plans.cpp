@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "parts/kit/captions.h"
+#include "scenario/editing/load_level.h"
 
 namespace orrery::explain {
 
@@ -116,6 +117,47 @@ Plans::Plans(const std::vector<Inquiry>& inquiries, Reruns& reruns)
   carry_out({&untreated_, 1}, reruns_);
   original_ = untreated_.result ? effect_in(untreated_.outcome, *untreated_.result)
                                 : effect_in(reruns.outcome({}), *reruns.result());
+  race_ = make_race();
+}
+
+// Clients that wait for responses send more requests to a system that fails faster, so counts cannot be compared.
+std::optional<Race> Plans::make_race() const {
+  std::vector<RunFinding> wanted;
+  for (std::size_t i = 0; i < inquiries_.size(); ++i)
+    if (!inquiries_[i].is_secondary && !is_by_product(i)) wanted.push_back(inquiries_[i].finding);
+  const Scenario& scenario = reruns_.scenario();
+  if (wanted.empty() || !std::ranges::all_of(wanted, counts_failures) || !untreated_.timing ||
+      editing::loadLevelOf(scenario).follows_responses)
+    return std::nullopt;
+  return Race(reruns_.result()->findings, wanted, scenario.run_for, trials::end_of_patience(*untreated_.timing));
+}
+
+// The report gives the whole figures of what the user expects to help.
+FailureLimit Plans::limit_for(const Changes& changes) const {
+  const auto is_expected = [&](const Candidate& one) {
+    return one.is_diagnosed || one.is_for_secondary || one.source == Candidate::Source::variant ||
+           std::ranges::any_of(inquiries_, [&](const Inquiry& inquiry) { return one.is_blamed_by(inquiry.finding); });
+  };
+  if (!race_ || (changes.size() == 1 && is_expected(changes.front()))) return {};
+  std::optional<double> best;
+  for (const Plan& plan : all_)
+    if (plan.is_confirmed() && !plan.is_fragile() && !plan.has_capacity()) {
+      const double failures = plan.effect.outcome[Cost::failed] + plan.effect.outcome[Cost::declined];
+      best = std::min(best.value_or(failures), failures);
+    }
+  return race_->limit(best);
+}
+
+double Plans::share_at(const Loss& loss) const {
+  ORRERY_CHECK(race_, "a race that was lost");
+  return race_->share_at(loss.stopped, loss.failures);
+}
+
+void Plans::add_lost(const Changes& changes, const Loss& loss) {
+  Decision decision;
+  if (share_at(loss) > 1 + kNearlyGone) decision = {Cost::failed, Trend::worse};
+  if (loss.has_damage) decision = {Cost::damaged, Trend::worse};
+  all_.push_back({.changes = changes, .effect = original_, .decision = decision, .fingerprint = {}, .loss = loss});
 }
 
 Effect Plans::effect_in(const RunOutcome& outcome, const RunResult& result) const {
@@ -131,11 +173,14 @@ Effect Plans::effect_in(const RunOutcome& outcome, const RunResult& result) cons
 void Plans::run(const std::vector<Changes>& wave) {
   std::vector<Trial> batch;
   batch.reserve(wave.size());
-  for (const Changes& changes : wave) batch.push_back({.design = overrides_of(changes), .is_prolonged = false});
+  for (const Changes& changes : wave)
+    batch.push_back({.design = overrides_of(changes), .is_prolonged = false, .limit = limit_for(changes)});
   carry_out(batch, reruns_, reserve_);
   for (std::size_t i = 0; i < wave.size(); ++i) {
     const Trial& trial = batch[i];
-    if (!trial.result || find(wave[i]) != nullptr) continue;
+    if (find(wave[i]) != nullptr) continue;
+    if (const Loss* loss = reruns_.loss(trial.loaded)) add_lost(wave[i], *loss);
+    if (!trial.result) continue;
     const Effect effect = effect_in(trial.outcome, *trial.result);
     Plan& plan = all_.emplace_back(
         Plan{wave[i], effect, decision_between(original_, effect), trial.result->fingerprint, trial.last});

@@ -35,6 +35,7 @@ struct Plan {
   Cost cost = Cost::damaged;
   std::vector<Meeting> meetings = {};             // with the relatives of the fault, so far
   std::optional<Confirmation> confirmation = {};  // once it has met them all
+  std::optional<Loss> loss = {};                  // its run was stopped, so `effect` is that of the unchanged run
 
   Holding holding() const { return meetings.empty() ? Holding::cures : standing_of(meetings, cost).holding; }
   // It suits only the user's fault.
@@ -45,6 +46,7 @@ struct Plan {
   bool has_guess() const;
   // By a guess, or in a way that no declaration puts into words for the price.
   bool weakens_safeguard() const;
+  bool is_confirmed() const { return confirmation && confirmation->objection.empty(); }
   bool is_refuted() const { return confirmation && !confirmation->objection.empty(); }
 };
 
@@ -55,6 +57,10 @@ class Plans {
   // Runs the new ones. It leaves some runs for the confirmation.
   void run(const std::vector<Changes>& wave);
   std::size_t spare_runs() const { return reruns_.runs_left() - std::min(reruns_.runs_left(), reserve_); }
+  // For the run of these changes; empty if it must not be stopped.
+  FailureLimit limit_for(const Changes& changes) const;
+  // The failures of such a run, as a share of those that the unchanged run had by then.
+  double share_at(const Loss& loss) const;
   // nullptr if they have not run, or are not valid.
   const Plan* find(const Changes& changes) const;
   const std::deque<Plan>& all() const { return all_; }
@@ -77,6 +83,8 @@ class Plans {
 
  private:
   Effect effect_in(const RunOutcome& outcome, const RunResult& result) const;
+  std::optional<Race> make_race() const;
+  void add_lost(const Changes& changes, const Loss& loss);
   Plan& edit(const Plan& plan);
   const Plan* best_of(std::vector<const Plan*> plans) const;
   bool has_needless_change(const Plan& plan) const;
@@ -88,6 +96,7 @@ class Plans {
   Family family_;
   Trial untreated_{.is_prolonged = false};
   Effect original_;
+  std::optional<Race> race_;
   std::deque<Plan> all_;
 };
 

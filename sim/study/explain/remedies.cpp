@@ -119,6 +119,7 @@ class RemedySearch {
       if (due == nullptr || report_.is_cut_short) break;
       Candidate& one = due->candidates[due->next++];
       if (!make_valid(one, {}, reruns_.scenario())) continue;
+      one.is_for_secondary = inquiries_[static_cast<std::size_t>(due - leads_.data())].is_secondary;
       ++due->tried;
       if (plans_.find({one}) == nullptr) wave.push_back({one});
     }
@@ -347,7 +348,7 @@ class RemedySearch {
     const auto is_blamed = [&](const Candidate& one) { return one.is_blamed_by(inquiry.finding); };
     std::vector<Line> useless;
     for (const Plan& plan : plans_.all()) {
-      if (plan.changes.size() > kChangesMax || std::ranges::none_of(plan.changes, is_blamed)) continue;
+      if (plan.loss || plan.changes.size() > kChangesMax || std::ranges::none_of(plan.changes, is_blamed)) continue;
       if (plan.effect.findings[finding].amount < inquiry.amount) return;
       if (plan.changes.size() == 1)
         useless.push_back(

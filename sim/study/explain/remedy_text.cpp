@@ -264,6 +264,10 @@ Remedy remedy_of(const Plan& plan, const Plans& plans, const std::vector<Inquiry
 std::string rejection_text(const Plan& plan) {
   std::string why = "it changes little";
   if (plan.decision && !is_better(plan.decision)) why = cost_text(plan.effect.outcome, plan.decision->cost);
+  if (plan.loss)
+    why = fmt::format("its run was stopped at {}, when {} requests had already failed",
+                      short_figure(MetricUnit::duration, static_cast<double>(plan.loss->stopped.nanoseconds())),
+                      short_figure(MetricUnit::count, plan.loss->failures));
   if (plan.confirmation) why = plan.confirmation->objection;
   return fmt::format("{}: {}", detail_of(plan.changes), why);
 }

@@ -6,7 +6,6 @@
 
 #include "parts/kit/captions.h"
 #include "patterns/registry.h"
-#include "run/child_process.h"
 #include "run/findings/text.h"
 #include "run/run.h"
 #include "study/explain/inquiry.h"
@@ -80,36 +79,51 @@ Expectation probe_of(std::string_view metric, std::string_view statistic, const 
   return probe;
 }
 
-RunBody Reruns::body_of(const Rerun& rerun) const {
-  return [this, &rerun] {
-    const Scenario changed = load(rerun).value();
-    Outline outline;
-    outline.sentence.figures = gauges_;
-    // Findings cover the warm-up too.
-    for (Expectation& gauge : outline.sentence.figures)
-      if (!gauge.during && changed.warm_up > Duration()) gauge.during.emplace().end.offset = changed.run_for;
-    for (const GroupSpec& group : system().groups())
-      if (group.kind->has_operations)
-        for (const auto& [metric, statistic] : {std::pair("throughput", ""), std::pair("latency", "p99")})
-          outline.sentence.figures.push_back(probe_of(metric, statistic, group));
-    for (const GroupSpec& group : system_of(changed.groups.front().values).groups())
-      if (group.values.has("deployment.autoscale"))
-        outline.sentence.figures.push_back(probe_of("instances", "", group));
-    if (request_.seeks_remedies && rerun.seed_offset == 0 && rerun.overrides == without_faults(scenario_))
-      std::ranges::copy(moves::figure_probes(changed), std::back_inserter(outline.sentence.figures));
-    RunRequest request;
-    request.seed = report_.seed + rerun.seed_offset;
+Outline Reruns::outline_of(const Rerun& rerun, const Scenario& changed) const {
+  Outline outline;
+  outline.sentence.figures = gauges_;
+  // Findings cover the warm-up too.
+  for (Expectation& gauge : outline.sentence.figures)
+    if (!gauge.during && changed.warm_up > Duration()) gauge.during.emplace().end.offset = changed.run_for;
+  for (const GroupSpec& group : system().groups())
+    if (group.kind->has_operations)
+      for (const auto& [metric, statistic] : {std::pair("throughput", ""), std::pair("latency", "p99")})
+        outline.sentence.figures.push_back(probe_of(metric, statistic, group));
+  for (const GroupSpec& group : system_of(changed.groups.front().values).groups())
+    if (group.values.has("deployment.autoscale")) outline.sentence.figures.push_back(probe_of("instances", "", group));
+  if (rerun.seed_offset == 0 && rerun.overrides == without_faults(scenario_))
+    std::ranges::copy(moves::figure_probes(changed), std::back_inserter(outline.sentence.figures));
+  return outline;
+}
+
+// The user's run decides the outline, so the question names that run.
+trials::Task Reruns::task_of(const Rerun& rerun) const {
+  std::string name = fmt::format("explain seed {} with {} overrides and {} gauges", seed(), scenario_.overrides.size(),
+                                 gauges_.size());
+  for (const auto& [time, failures] : rerun.limit) name += fmt::format(" {}:{}", time.nanoseconds(), failures);
+  const auto answer = [this, &rerun](const Scenario& changed, RunRequest request) {
+    const Outline outline = outline_of(rerun, changed);
+    RaceWatch race(system_of(changed.groups.front().values), rerun.limit);
+    if (!rerun.limit.empty()) request.sinks.push_back(&race);
     request.outline = &outline;
     request.detail = RunDetail::findings;
-    request.tells_story = false;
-    return run_scenario(changed, request);
+    return run_scenario(changed, request).map([&](const RunResult& result) {
+      nlohmann::ordered_json json = to_json(result);
+      json["has_lost"] = race.has_lost() && result.end < result.planned_end;
+      return json;
+    });
   };
+  return {load_options(rerun), seed() + rerun.seed_offset, {std::move(name), answer}};
+}
+
+LoadOptions Reruns::load_options(const Rerun& rerun) const {
+  LoadOptions options{scenario_.variant, scenario_.overrides};
+  options.overrides.insert(options.overrides.end(), rerun.overrides.begin(), rerun.overrides.end());
+  return options;
 }
 
 tl::expected<Scenario, Diagnostics> Reruns::load(const Rerun& rerun) const {
-  LoadOptions options{scenario_.variant, scenario_.overrides};
-  options.overrides.insert(options.overrides.end(), rerun.overrides.begin(), rerun.overrides.end());
-  return parsed_.load(options);
+  return runner_.scenario().load(load_options(rerun));
 }
 
 const Reruns::Loaded& Reruns::loaded(const Rerun& rerun) const {
@@ -129,48 +143,62 @@ RunOutcome Reruns::outcome(const Rerun& rerun) const {
 
 RunOutcome Reruns::outcome(const Rerun& rerun, const RunResult& result) const {
   RunOutcome found = run_outcome(scenario_, result);
-  found.capacity = loaded(rerun).capacity;
+  found.capacity = capacity(rerun);
   return found;
 }
 
 trials::Moments Reruns::moments(const Overrides& overrides, Duration from) {
   if (runs_left() == 0 || from >= scenario_.run_for || !objection({overrides}).empty()) return {};
   ++report_.runs;
-  const auto survey = [&] { return trials::find_moments(load({overrides}).value(), seed(), from); };
-  return launch_as<trials::Moments>(survey).value_or(trials::Moments());
+  const auto answer = runner_.run({load_options({overrides}), seed(), trials::moments_question(from)});
+  return answer ? result_as<trials::Moments>(*answer).value_or(trials::Moments()) : trials::Moments();
+}
+
+void Reruns::keep(const Rerun& rerun, const tl::expected<nlohmann::ordered_json, RunError>& answer) {
+  auto made = read_run_result(answer);
+  if (made && answer->at("has_lost").get<bool>()) {
+    results_.erase(key_of(rerun));
+    losses_[key_of(rerun)] = {made->end.since_start(), failed_requests(made->findings),
+                              run_outcome(scenario_, *made)[Cost::damaged] > 0};
+  } else if (made) {
+    losses_.erase(key_of(rerun));
+    results_[key_of(rerun)] = *std::move(made);
+  } else if (result() == nullptr) {
+    error_ = made.error();
+  } else if (made.error().kind != RunError::Kind::input) {
+    error_ = made.error();
+    error_->text += fmt::format(" (--seed {} {})", seed() + rerun.seed_offset, option_of(rerun.overrides));
+  }
 }
 
 void Reruns::run(const std::vector<Rerun>& batch, std::size_t reserve) {
   std::vector<const Rerun*> fresh;
+  std::vector<trials::Task> tasks;
   for (const Rerun& rerun : batch) {
-    if (results_.contains(key_of(rerun)) || !objection(rerun).empty()) continue;
+    if (results_.contains(key_of(rerun)) || (!rerun.limit.empty() && loss(rerun) != nullptr) ||
+        !objection(rerun).empty())
+      continue;
     if (fresh.size() + reserve >= runs_left()) {
       report_.is_cut_short = true;
       break;
     }
     results_.emplace(key_of(rerun), std::nullopt);
     fresh.push_back(&rerun);
+    tasks.push_back(task_of(rerun));
   }
-  if (fresh.empty()) return;
   const std::size_t planned = report_.runs + fresh.size();
-  const auto keep = [&](std::size_t number, tl::expected<RunResult, RunError> outcome) {
-    const Rerun& rerun = *fresh[number];
-    if (outcome) {
-      results_[key_of(rerun)] = *std::move(outcome);
-    } else if (result() == nullptr) {
-      error_ = outcome.error();
-    } else if (outcome.error().kind != RunError::Kind::input) {
-      error_ = outcome.error();
-      error_->text += fmt::format(" (--seed {} {})", report_.seed + rerun.seed_offset, option_of(rerun.overrides));
-    }
+  runner_.run(tasks, [&](std::size_t number, const tl::expected<nlohmann::ordered_json, RunError>& answer) {
+    keep(*fresh[number], answer);
     ++report_.runs;
     is_cancelled_ = error_ || (request_.on_progress && !request_.on_progress(report_.runs, planned));
     return !is_cancelled_;
-  };
-  launch_all(
-      fresh.size(), request_.jobs, [&](std::size_t number) { return body_of(*fresh[number]); }, keep, Telling::in_order,
-      request_.is_cancelled);
+  });
   if (report_.runs < planned) is_cancelled_ = report_.is_cut_short = true;
+}
+
+const Loss* Reruns::loss(const Rerun& rerun) const {
+  const auto known = losses_.find(key_of(rerun));
+  return known != losses_.end() ? &known->second : nullptr;
 }
 
 const RunResult* Reruns::result(const Rerun& rerun) const {

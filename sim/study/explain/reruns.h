@@ -6,6 +6,7 @@
 
 #include "study/explain/effect.h"
 #include "study/explain/explain.h"
+#include "study/explain/race.h"
 #include "study/trials/moments.h"
 #include "study/trials/options.h"
 
@@ -14,6 +15,14 @@ namespace orrery::explain {
 struct Rerun {
   Overrides overrides = {};
   std::uint64_t seed_offset = 0;
+  FailureLimit limit = {};  // if it is in a race
+};
+
+// Of a rerun that has lost its race.
+struct Loss {
+  Duration stopped;
+  double failures = 0;
+  bool has_damage = false;
 };
 
 using trials::followed_by;
@@ -28,16 +37,20 @@ Expectation probe_of(std::string_view metric, std::string_view statistic, const 
 class Reruns {
  public:
   // `report` has the seed, and receives the number of runs. Each run measures every client's throughput and latency.
-  Reruns(const ParsedScenario& parsed, const Scenario& scenario, const Request& request, Report& report)
-      : parsed_(parsed), scenario_(scenario), request_(request), report_(report) {}
+  Reruns(const trials::Runner& runner, const Scenario& scenario, const Request& request, Report& report)
+      : runner_(runner), scenario_(scenario), request_(request), report_(report) {}
 
   // Makes the reruns that are new and valid, in order, until only `reserve` runs are left.
   void run(const std::vector<Rerun>& batch, std::size_t reserve = 0);
   // Makes these the first figures of RunResult::told, and repeats the unchanged run for them.
   void measure(std::vector<Expectation> gauges);
   std::size_t gauge_count() const { return gauges_.size(); }
-  // nullptr if the rerun has not run, or ended with an error.
+  // nullptr if the rerun has not run, has lost, or ended with an error.
   const RunResult* result(const Rerun& rerun = {}) const;
+  // nullptr if it has not lost. A rerun that has lost is made again if it is later asked for without a limit.
+  const Loss* loss(const Rerun& rerun) const;
+  // As in RunOutcome; the rerun need not have run.
+  double capacity(const Rerun& rerun) const { return loaded(rerun).capacity; }
   // The rerun must have a result.
   RunOutcome outcome(const Rerun& rerun) const;
   // Of another result of the same scenario.
@@ -64,13 +77,17 @@ class Reruns {
     double capacity = 0;
   };
   const Loaded& loaded(const Rerun& rerun) const;
-  RunBody body_of(const Rerun& rerun) const;
+  LoadOptions load_options(const Rerun& rerun) const;
+  Outline outline_of(const Rerun& rerun, const Scenario& changed) const;
+  trials::Task task_of(const Rerun& rerun) const;
+  void keep(const Rerun& rerun, const tl::expected<nlohmann::ordered_json, RunError>& answer);
 
-  const ParsedScenario& parsed_;
+  const trials::Runner& runner_;
   const Scenario& scenario_;
   const Request& request_;
   Report& report_;
   std::map<std::string, std::optional<RunResult>> results_;
+  std::map<std::string, Loss> losses_;
   mutable std::map<Overrides, Loaded> loaded_;
   std::vector<Expectation> gauges_;
   std::optional<RunError> error_;

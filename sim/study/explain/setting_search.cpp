@@ -73,10 +73,13 @@ class SettingSearch {
     return pool;
   }
 
+  Rerun rerun_of(const Changes& changes) const { return {overrides_of(changes), 0, plans_.limit_for(changes)}; }
+
   // The share of the harm that remains. A change that keeps the traffic away from a fault has not withstood it.
   double left_by(const Changes& changes) {
-    const Rerun rerun{overrides_of(changes)};
+    const Rerun rerun = rerun_of(changes);
     reruns_.run({rerun});
+    if (const Loss* loss = reruns_.loss(rerun)) return std::max(1.0, plans_.share_at(*loss));
     const RunResult* result = reruns_.result(rerun);
     if (result == nullptr || idle_faults(*result) > idle_faults(*reruns_.result())) return kUnknown;
     return amount_in(inquiry_, result) / inquiry_.amount;
@@ -92,7 +95,7 @@ class SettingSearch {
   void try_wave(const std::vector<Changes>& wave, std::size_t end) {
     std::vector<Rerun> batch;
     batch.reserve(wave.size());
-    for (const Changes& pool : wave) batch.push_back({overrides_of(pool)});
+    for (const Changes& pool : wave) batch.push_back(rerun_of(pool));
     reruns_.run(batch);
     bool has_bisected = false;
     for (const Changes& pool : wave) {
@@ -123,8 +126,7 @@ class SettingSearch {
   void keep(Candidate one) {
     if (left_by({one}) == kUnknown) return;
     const auto is_count = [](const auto& change) { return change.first.ends_with(".count"); };
-    if (std::ranges::any_of(one.overrides, is_count) ||
-        reruns_.outcome({one.overrides}).capacity > reruns_.outcome({}).capacity)
+    if (std::ranges::any_of(one.overrides, is_count) || reruns_.capacity({one.overrides}) > reruns_.capacity({}))
       one.type = moves::Move::Type::capacity;
     plans_.run({{std::move(one)}});
   }

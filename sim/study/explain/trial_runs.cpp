@@ -17,7 +17,8 @@ struct Course {
   Rerun step(const Reruns& reruns) const {
     Overrides overrides = setup;
     std::ranges::copy(trials::length_overrides(reruns.scenario(), timing), std::back_inserter(overrides));
-    return {std::move(overrides), trial->relative.seed_offset};
+    return {std::move(overrides), trial->relative.seed_offset,
+            timing.length() == reruns.scenario().run_for ? trial->limit : FailureLimit()};
   }
 };
 

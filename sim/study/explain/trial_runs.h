@@ -16,6 +16,7 @@ struct Trial {
   std::optional<trials::Timing> timing = {};  // of its last step under load; by default it starts with the relative's
   bool is_prolonged = true;                   // otherwise the load ends with the given step
   std::optional<Duration> recovery = {};      // from the user's fault, if that may shorten the first step
+  FailureLimit limit = {};                    // for a step that is as long as the user's run
 
   // The rest is filled in.
   Rerun loaded = {}, last = {};          // they differ if the trial has a step without load

@@ -132,17 +132,20 @@ bool is_for_coordination(const Link& link) {
   return link.type == LinkType::uses || (link.type == LinkType::calls && routing_of(*link.from) == Routing::internal);
 }
 
-tl::expected<Moments, std::string> find_moments(const Scenario& scenario, std::uint64_t seed, Duration from) {
-  ORRERY_CHECK(from < scenario.run_for, "a run that goes on after the first possible moment");
-  MomentWatch watch(scenario, from);
-  RunRequest request;
-  request.seed = seed;
-  request.measures = false;
-  request.sinks = {&watch};
-  request.before_run = [&](World& world, FaultInjector&) {
-    world.set_tap([&](const Record& record) { watch.on_record(record); });
+Question moments_question(Duration from) {
+  const auto answer = [from](const Scenario& scenario, RunRequest request) {
+    ORRERY_CHECK(from < scenario.run_for, "a run that goes on after the first possible moment");
+    MomentWatch watch(scenario, from);
+    request.measures = false;
+    request.sinks = {&watch};
+    request.before_run = [&](World& world, FaultInjector&) {
+      world.set_tap([&](const Record& record) { watch.on_record(record); });
+    };
+    return run_scenario(scenario, request).map([&](const RunResult&) {
+      return nlohmann::ordered_json(watch.moments());
+    });
   };
-  return run_scenario(scenario, request).map([&](const RunResult&) { return watch.moments(); });
+  return {fmt::format("moments from {}", from.nanoseconds()), answer};
 }
 
 }  // namespace orrery::trials

@@ -9,10 +9,9 @@
 #include <vector>
 
 #include <nlohmann/json_fwd.hpp>
-#include <tl/expected.hpp>
 
 #include "parts/kit/system_graph.h"
-#include "scenario/scenario.h"
+#include "study/trials/runner.h"
 
 namespace orrery::trials {
 
@@ -31,8 +30,8 @@ using Moments = std::map<std::string, std::vector<Moment>>;  // by group; those 
 // The link carries no work of clients. It leads to a coordinator, a controller or a directory.
 bool is_for_coordination(const Link& link);
 
-// The body of a child process. It gives the first moment of each kind from `from` on, and only a few for each group. In
-// a group with a leader, they are those of a node that leads at the time.
-tl::expected<Moments, std::string> find_moments(const Scenario& scenario, std::uint64_t seed, Duration from);
+// Its answer is Moments: the first of each kind from `from` on, and only a few for each group. In a group with a
+// leader, they are those of a node that leads at the time.
+Question moments_question(Duration from);
 
 }  // namespace orrery::trials

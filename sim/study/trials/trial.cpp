@@ -57,7 +57,8 @@ bool has_uncounted_requests(const RunResult& result, const RunOutcome& outcome) 
 std::optional<Duration> recovery_of(std::span<const RunFinding> findings, const Timing& timing) {
   Instant last = timing.end();
   for (const RunFinding& finding : findings) {
-    if (!is_in_outcome(finding)) continue;
+    // A share of fallbacks or a background of errors has no end to wait for.
+    if (!is_in_outcome(finding) || (!can_end(finding) && cost_of(finding) != Cost::damaged)) continue;
     if (finding.is_ongoing || finding.episodes.empty()) return std::nullopt;
     for (const Episode& episode : finding.episodes) last = std::max(last, episode.last);
   }
@@ -66,9 +67,13 @@ std::optional<Duration> recovery_of(std::span<const RunFinding> findings, const 
 
 // One further step restores the whole aftermath.
 Timing until_recovery(Timing timing, Duration recovery) {
-  const Duration needed = std::max({timing.fault * kGrowth, recovery * kGrowth, timing.aftermath / kGrowth});
+  const Duration needed = std::max(recovery * kGrowth, timing.aftermath / kGrowth);
   timing.aftermath = std::min(timing.aftermath, needed);
   return timing;
+}
+
+Instant end_of_patience(const Timing& timing) {
+  return timing.end() + std::max(timing.fault * kCollapse, timing.aftermath / kGrowth);
 }
 
 std::optional<Timing> prolonged(const Scenario& scenario, const Timing& timing, const Outlook& outlook,

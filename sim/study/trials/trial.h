@@ -53,6 +53,9 @@ std::optional<Duration> recovery_of(std::span<const RunFinding> findings, const 
 // A first step for a fault like one from which the system has recovered in that time.
 Timing until_recovery(Timing timing, Duration recovery);
 
+// A system that shows no sign of recovery by then is unlikely to recover.
+Instant end_of_patience(const Timing& timing);
+
 // The next step under load; nothing if the system has recovered, or clearly will not. `records` are those of the run.
 std::optional<Timing> prolonged(const Scenario& scenario, const Timing& timing, const Outlook& outlook,
                                 std::uint64_t records);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "base/core/check.h"
@@ -107,18 +108,18 @@ void from_json(const nlohmann::ordered_json& json, ObservedRun& observed) {
   }
 }
 
-tl::expected<ObservedRun, std::string> observed_run(const Scenario& scenario, std::uint64_t seed, const Timing& timing,
-                                                    bool is_pilot, std::function<std::string()> before_fault) {
-  TallySink tallies(system_of(scenario.groups.front().values), timing, is_pilot);
-  RunRequest request;
-  request.seed = seed;
-  request.sinks = {&tallies};
-  request.detail = is_pilot ? RunDetail::verdict : RunDetail::findings;
-  request.tells_story = false;
-  request.before_last_fault = std::move(before_fault);
-  auto result = run_scenario(scenario, request);
-  if (!result) return tl::unexpected(result.error());
-  return tallies.observed(*std::move(result));
+trials::Question observation_question(const Timing& timing, bool is_pilot) {
+  const auto answer = [timing, is_pilot](const Scenario& scenario, RunRequest request) {
+    TallySink tallies(system_of(scenario.groups.front().values), timing, is_pilot);
+    request.sinks = {&tallies};
+    request.detail = is_pilot ? RunDetail::verdict : RunDetail::findings;
+    return run_scenario(scenario, request).map([&](RunResult result) {
+      return nlohmann::ordered_json(tallies.observed(std::move(result)));
+    });
+  };
+  return {fmt::format("{} {} {} {} {}", is_pilot ? "pilot" : "observation", timing.calm.nanoseconds(),
+                      timing.fault.nanoseconds(), timing.aftermath.nanoseconds(), timing.drain.nanoseconds()),
+          answer};
 }
 
 std::vector<HarmName> Observation::unaccepted_damage() const {

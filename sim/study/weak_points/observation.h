@@ -1,11 +1,9 @@
 // One run, reduced to its outcome, its findings and a tally for each operation of each client.
 #pragma once
 
-#include <functional>
 #include <map>
 
-#include <tl/expected.hpp>
-
+#include "study/trials/runner.h"
 #include "study/weak_points/report.h"
 
 namespace orrery::weak_points {
@@ -44,11 +42,8 @@ struct Observation {
   std::vector<HarmName> unaccepted_damage() const;
 };
 
-// The body of a child process. A pilot run ends early, once it has seen enough requests. `before_fault` is
-// RunRequest::before_last_fault.
-tl::expected<ObservedRun, std::string> observed_run(const Scenario& scenario, std::uint64_t seed, const Timing& timing,
-                                                    bool is_pilot = false,
-                                                    std::function<std::string()> before_fault = {});
+// Its answer is an ObservedRun. A pilot run ends early, once it has seen enough requests.
+trials::Question observation_question(const Timing& timing, bool is_pilot);
 Observation observation_of(const Scenario& scenario, ObservedRun observed);
 
 }  // namespace orrery::weak_points

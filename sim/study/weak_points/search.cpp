@@ -8,7 +8,6 @@
 
 #include <fmt/format.h>
 
-#include "run/child_process.h"
 #include "scenario/faults/fault_reach.h"
 #include "study/weak_points/assumed.h"
 #include "study/weak_points/gate.h"
@@ -69,8 +68,8 @@ std::string why_pointless(const Scenario& scenario) {
 
 class Search {
  public:
-  Search(const ParsedScenario& parsed, const Scenario& scenario, const Request& request, std::vector<Probe> probes)
-      : parsed_(parsed),
+  Search(const trials::Runner& runner, const Scenario& scenario, const Request& request, std::vector<Probe> probes)
+      : runner_(runner),
         scenario_(scenario),
         request_(request),
         report_{scenario.name, scenario.variant, request.seed.value_or(scenario.seed)} {
@@ -106,73 +105,47 @@ class Search {
   using Result = tl::expected<ObservedRun, RunError>;
 
   static bool is_open(const Cell& cell) { return cell.state < Cell::State::done; }
-  bool is_cancelled() const { return request_.is_cancelled != nullptr && request_.is_cancelled(); }
+  bool is_cancelled() const { return runner_.is_cancelled(); }
   void tell_progress() const {
     if (request_.on_progress) request_.on_progress(report_);
   }
 
-  tl::expected<Scenario, Diagnostics> load(const Overrides& overrides) const {
+  LoadOptions load_options(const Overrides& overrides) const {
     LoadOptions options = request_.load;
     options.overrides.insert(options.overrides.end(), overrides.begin(), overrides.end());
-    return parsed_.load(options);
+    return options;
+  }
+
+  tl::expected<Scenario, Diagnostics> load(const Overrides& overrides) const {
+    return runner_.scenario().load(load_options(overrides));
   }
 
   Probe probe_of(std::size_t position, const std::optional<Moment>& moment) const {
     return moment ? aimed_at(*moment, inquiries_[position].probe) : inquiries_[position].probe;
   }
 
-  // The child loads the scenario, so the parent holds only one.
-  tl::expected<Scenario, std::string> scenario_of(const Trial& trial) const {
-    const Timing& timing = trial.setup.timing;
-    auto changed = load(trial.cell ? fault_overrides(scenario_, probe_of(*trial.cell, trial.moment), timing)
-                                   : calm_overrides(scenario_, timing));
-    if (!changed) return tl::unexpected(changed.error().str());
-    if (std::string why = trial.cell ? why_pointless(*changed) : ""; !why.empty())
-      return tl::unexpected(std::move(why));
-    return *std::move(changed);
+  // A rollout needs spare nodes from the start, so it shares no start.
+  trials::Task task_of(const Trial& trial, bool is_pilot = false) const {
+    const auto& [timing, seed] = trial.setup;
+    trials::Question question = observation_question(timing, is_pilot);
+    if (!trial.cell) return {load_options(calm_overrides(scenario_, timing)), seed, std::move(question)};
+    question.objection = why_pointless;
+    return {load_options(fault_overrides(scenario_, probe_of(*trial.cell, trial.moment), timing)), seed,
+            std::move(question), !is_rollout(report_.cells[*trial.cell].stress)};
   }
 
-  ChildBody<ObservedRun> body_of(const Trial& trial, bool is_pilot = false) const {
-    return [this, trial, is_pilot] {
-      return scenario_of(trial).and_then([&](const Scenario& changed) {
-        return observed_run(changed, trial.setup.seed, trial.setup.timing, is_pilot);
-      });
-    };
+  template <class Answer>
+  tl::expected<Answer, RunError> run_alone(const trials::Task& task) {
+    const auto answer = runner_.run(task);
+    if (!answer) return tl::unexpected(RunError{RunError::Kind::input, "the run was cancelled"});
+    ++report_.runs;
+    return result_as<Answer>(*answer);
   }
 
-  // Such trials with the same setup are one run until their faults strike. A rollout needs spare nodes from the start,
-  // and a program's process cannot be copied.
-  bool can_share_start(const Trial& trial) const {
-    return trial.cell && !is_rollout(report_.cells[*trial.cell].stress) &&
-           std::ranges::none_of(scenario_.groups, [](const Group& group) { return is_program(*group.kind); });
+  Result run_without_faults(bool is_pilot) {
+    return run_alone<ObservedRun>(task_of({{{{}, scenario_.run_for, {}}, report_.seed}, {}}, is_pilot));
   }
-
-  tl::expected<ObservedRun, std::string> run_from_shared_start(std::span<const Trial> trials, std::size_t own) const {
-    const Setup& setup = trials[own].setup;
-    auto changed = scenario_of(trials[own]);
-    if (!changed) return tl::unexpected(changed.error());
-    return observed_run(*changed, setup.seed, setup.timing, false, [&] {
-      const std::size_t number = share_start(
-          own, [&](std::size_t next) { return can_share_start(trials[next]) && trials[next].setup == setup; });
-      if (number == own) return std::string();
-      const auto other = scenario_of(trials[number]);
-      if (other) changed->faults.back() = other->faults.back();
-      return other ? std::string() : other.error();
-    });
-  }
-
-  Result run_pilot() {
-    const Trial pilot{{{{}, scenario_.run_for, {}}, report_.seed}, {}};
-    Result observed = tl::unexpected(RunError{RunError::Kind::input, "the run was cancelled"});
-    const auto take_pilot = [&](std::size_t, Result result) {
-      ++report_.runs;
-      observed = std::move(result);
-      return true;
-    };
-    launch_all_as<ObservedRun>(1, [&](std::size_t) { return body_of(pilot, true); }, take_pilot,
-                               {.is_cancelled = request_.is_cancelled});
-    return observed;
-  }
+  Result run_pilot() { return run_without_faults(true); }
 
   void run_cells(const Scale& scale) {
     plan(scale);
@@ -204,7 +177,7 @@ class Search {
       report_.planned = runs_before + std::max(inner.runs, inner.planned);
       tell_progress();
     };
-    Search search(parsed_, *changed, request, std::move(probes));
+    Search search(runner_, *changed, request, std::move(probes));
     work(search);
     search.tell_progress();
   }
@@ -251,25 +224,16 @@ class Search {
     for (const Inquiry& inquiry : inquiries_)
       if (is_aimed(inquiry.probe.cell.stress)) longest = std::max(longest, inquiry.next.timing);
     if (longest == Timing()) return;
-    const auto survey = [&]() -> tl::expected<Moments, std::string> {
-      const auto calm = load(calm_overrides(scenario_, longest));
-      if (!calm) return tl::unexpected(calm.error().str());
-      return trials::find_moments(*calm, report_.seed, longest.calm);
-    };
-    const auto take_moments = [&](std::size_t, const tl::expected<Moments, RunError>& moments) {
-      ++report_.runs;
-      if (!moments) error_ = moments.error();
-      for (std::size_t i = 0; moments && i < inquiries_.size(); ++i) {
-        Inquiry& inquiry = inquiries_[i];
-        inquiry.moments = moments_for(inquiry.probe, *moments);
-        if (inquiry.moments.size() == 1) choose_moment(i, 0);
-        if (inquiry.moments.empty() && inquiry.probe.faults.empty())
-          take_refusal(i, inquiry.probe.cell.target + " handled no write");
-      }
-      return true;
-    };
-    launch_all_as<Moments>(1, [&](std::size_t) { return survey; }, take_moments,
-                           {.is_cancelled = request_.is_cancelled});
+    const auto moments = run_alone<Moments>(
+        {load_options(calm_overrides(scenario_, longest)), report_.seed, trials::moments_question(longest.calm)});
+    if (!moments) error_ = moments.error();
+    for (std::size_t i = 0; moments && i < inquiries_.size(); ++i) {
+      Inquiry& inquiry = inquiries_[i];
+      inquiry.moments = moments_for(inquiry.probe, *moments);
+      if (inquiry.moments.size() == 1) choose_moment(i, 0);
+      if (inquiry.moments.empty() && inquiry.probe.faults.empty())
+        take_refusal(i, inquiry.probe.cell.target + " handled no write");
+    }
   }
 
   void choose_moment(std::size_t position, std::size_t chosen) {
@@ -290,17 +254,11 @@ class Search {
 
   // The cells' runs can be far shorter than the user's own, in which a harm may come late, as that of a leak does.
   void run_whole_length() {
-    const Trial whole{{{{}, scenario_.run_for, {}}, report_.seed}, {}};
-    const auto take_whole = [&](std::size_t, Result result) {
-      ++report_.runs;
-      if (!result) return true;
-      const Observation calm = observation_of(scenario_, *std::move(result));
-      report_.harms_without_faults = calm.unaccepted;
-      if (report_.is_healthy) note_trouble(calm);
-      return true;
-    };
-    launch_all_as<ObservedRun>(1, [&](std::size_t) { return body_of(whole); }, take_whole,
-                               {.is_cancelled = request_.is_cancelled});
+    Result whole = run_without_faults(false);
+    if (!whole) return;
+    const Observation calm = observation_of(scenario_, *std::move(whole));
+    report_.harms_without_faults = calm.unaccepted;
+    if (report_.is_healthy) note_trouble(calm);
   }
 
   void note_trouble(const Observation& calm) {
@@ -322,19 +280,15 @@ class Search {
       trials.push_back({setup, i});
     }
     report_.planned = report_.runs + trials.size();
-    const auto take_next = [&](std::size_t number, Result result) {
-      take(trials[number], std::move(result));
+    std::vector<orrery::trials::Task> tasks;
+    tasks.reserve(trials.size());
+    for (const Trial& trial : trials) tasks.push_back(task_of(trial));
+    runner_.run(tasks, [&](std::size_t number, const tl::expected<nlohmann::ordered_json, RunError>& answer) {
+      take(trials[number], result_as<ObservedRun>(answer));
       ++report_.runs;
       tell_progress();
       return !error_;
-    };
-    const auto body = [&](std::size_t number) -> ChildBody<ObservedRun> {
-      if (!can_share_start(trials[number])) return body_of(trials[number]);
-      return [&, number] { return run_from_shared_start(trials, number); };
-    };
-    launch_all_as<ObservedRun>(
-        trials.size(), body, take_next,
-        {.jobs = request_.jobs, .is_cancelled = request_.is_cancelled, .processes = Processes::forked});
+    });
   }
 
   void take(const Trial& trial, Result result) {
@@ -471,7 +425,7 @@ class Search {
     cell.state = Cell::State::done;
   }
 
-  const ParsedScenario& parsed_;
+  const trials::Runner& runner_;
   const Scenario& scenario_;
   const Request& request_;
   Report report_;
@@ -485,13 +439,13 @@ class Search {
 }  // namespace
 
 tl::expected<Report, RunError> find_weak_points(const ScenarioText& text, const Request& request) {
-  const ParsedScenario parsed(text);
-  const auto scenario = parsed.load(request.load);
+  const trials::Runner runner(text, request.runner);
+  const auto scenario = runner.scenario().load(request.load);
   if (!scenario) return tl::unexpected(RunError{RunError::Kind::input, scenario.error().str()});
   std::vector<Probe> probes = probes_of(*scenario);
   if (std::string error = acceptance_error(text, *scenario, probes); !error.empty())
     return tl::unexpected(RunError{RunError::Kind::input, std::move(error)});
-  return Search(parsed, *scenario, request, std::move(probes)).run();
+  return Search(runner, *scenario, request, std::move(probes)).run();
 }
 
 }  // namespace orrery::weak_points

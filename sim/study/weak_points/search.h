@@ -3,18 +3,16 @@
 
 #include <functional>
 
-#include "run/launch.h"
-#include "scenario/loader.h"
+#include "study/trials/runner.h"
 #include "study/weak_points/report.h"
 
 namespace orrery::weak_points {
 
 struct Request {
   LoadOptions load = {};
-  std::optional<std::uint64_t> seed = {};                      // otherwise the scenario's
-  unsigned jobs = 1;                                           // does not affect the report
+  std::optional<std::uint64_t> seed = {};  // otherwise the scenario's
+  trials::RunnerOptions runner = {};
   std::function<void(const Report& so_far)> on_progress = {};  // called at the start and after each run
-  bool (*is_cancelled)() = nullptr;                            // as for launch_all
 };
 
 // Blocks until the report is complete or cancelled. An invalid scenario gives RunError::Kind::input.

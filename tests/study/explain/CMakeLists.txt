@@ -1,8 +1,9 @@
-orrery_tests(explain SOURCES declarations_test.cpp effect_test.cpp holding_test.cpp trials_test.cpp
+orrery_tests(explain SOURCES declarations_test.cpp effect_test.cpp holding_test.cpp race_test.cpp trials_test.cpp
   LINKS orrery_study)
 orrery_python_test("explain: command" command_test.py)
 orrery_python_test("explain: mechanisms" mechanism_test.py)
 orrery_python_test("explain: applying a remedy" apply_test.py)
+orrery_python_test("explain: reuse" reuse_test.py)
 orrery_python_test("explain: deployments" deployment_test.py)
 orrery_python_test("explain: assumed values" assumed_test.py)
 orrery_python_test("explain: systems like imported drafts" drafts_test.py)

@@ -130,7 +130,7 @@ TEST_CASE("a cancelled explanation stops at once and says so") {
 
 TEST_CASE("an explanation that is interrupted in its first run gives no all-clear") {
   explain::Request request;
-  request.is_cancelled = [] { return true; };
+  request.runner.is_cancelled = [] { return true; };
   const explain::Report report = explain::explain_scenario(kFailingSystem, request).value();
   CHECK(report.is_cut_short);
   CHECK(report.summary == "The search was interrupted after 0 runs, so it cannot say whether anything goes wrong.");

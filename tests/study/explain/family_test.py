@@ -242,8 +242,7 @@ class Limits(Judged):
 
     def test_options_that_do_not_fit(self):
         file = self.write("shop.yaml", SHOP)
-        for wrong in (["--svg", "a.svg"], ["--limits", "--apply", "1", "-o", "b.yaml"], ["--limits", "--quiet"],
-                      ["--limits", "--svg", file]):
+        for wrong in (["--svg", "a.svg"], ["--limits", "--quiet"], ["--limits", "--svg", file]):
             self.assertEqual(self.orrery("explain", file, *wrong, codes=(2,)).stdout, "")
         self.assertEqual((self.folder / "shop.yaml").read_text(), SHOP)
 

@@ -1,4 +1,5 @@
 """`orrery explain` searches the settings on a harm's path, and names the one that spread the fault."""
+import re
 import unittest
 from pathlib import Path
 
@@ -66,6 +67,17 @@ class HarmsPath(ProgramTest):
         self.assertEqual(one, three)
         self.assertRegex(causes(one)[1]["text"], "^retry.* on proxy → backend spread it")
         self.assertIn("Retry budget", str([one["runners_up"], one["remedies"]]))
+
+    @suite.slow
+    def test_a_change_that_is_stopped_would_not_have_won(self):
+        file = self.write("storm.yaml", STORM)
+        report = self.json("explain", file)
+        stopped, = re.findall(r"least-request [^']* stopped at ([\d.]+) s, when (\d+) ", str(report["rejected"]))
+        self.assertLess(float(stopped[0]), 15)
+        run = self.json("run", file, "--set", "system.proxy.calls.backend.balance=least-request")["runs"][0]
+        failed = sum(one["amount"] for one in run["findings"] if one["kind"] == "failed_requests")
+        self.assertGreater(failed, int(stopped[1]))
+        self.assertGreater(int(stopped[1]), report["remedies"][0]["after"]["failed"])
 
     @suite.slow
     def test_less_load_and_a_milder_fault_are_no_remedies(self):

@@ -45,10 +45,14 @@ TEST_CASE("a relative stops soon after the time in which the user's run has reco
   CHECK(recovery_of({&harm, 1}, timing) == 9_s);
   harm.is_ongoing = true;
   CHECK(!recovery_of({&harm, 1}, timing));
+  harm.basis = RunFinding::Basis::background;
+  CHECK(recovery_of({&harm, 1}, timing) == 0_s);
 
   CHECK(until_recovery(timing, 9_s).aftermath == 36_s);
   CHECK(until_recovery(timing, 0_s).aftermath == 25_s);
-  CHECK(until_recovery({10_s, 8_s, 100_s}, 0_s).aftermath == 32_s);
+  CHECK(until_recovery({10_s, 8_s, 100_s}, 0_s).aftermath == 25_s);
+  CHECK(end_of_patience({10_s, 8_s, 20_s}) == Instant::at(34_s));
+  CHECK(end_of_patience({10_s, 0_s, 20_s}) == Instant::at(15_s));
   CHECK(until_recovery(timing, 60_s).aftermath == 100_s);
 }
 

@@ -21,6 +21,7 @@
 #include "parts/kit/program_binding.h"
 #include "run/programs.h"
 #include "study/explain/explain.h"
+#include "study/trials/answer_cache.h"
 
 namespace orrery::cli {
 
@@ -33,6 +34,7 @@ class ExplainCommand {
     if (const Page terminal = page(); terminal.breaks) layout_.width = terminal.width;
     layout_.shows_all = options.all;
     layout_.shows_findings = !options.quiet;
+    layout_.offers_apply = !options.apply;
     layout_.paint = Paint(wants_color(options.color));
   }
 
@@ -41,21 +43,25 @@ class ExplainCommand {
     progress_.clear();
     live_.clear();
     if (!report) return output::is_interrupted() ? ExitCode::undecided : fail(report.error());
-    if (options_.apply && !output::is_interrupted()) return apply(*report, *options_.apply);
-    print(options_.json ? explain::report_json(*report) + "\n" : final_text(*report));
-    if (options_.apply) complain(fmt::format("interrupted, so {} was not written", options_.output), "explain");
-    return options_.svg.empty() ? ExitCode::held : write_map(*report);
+    ExitCode code = ExitCode::held;
+    if (options_.apply && !output::is_interrupted()) {
+      code = apply(*report, *options_.apply);
+    } else {
+      print(options_.json ? explain::report_json(*report) + "\n" : final_text(*report));
+      if (options_.apply) complain(fmt::format("interrupted, so {} was not written", options_.output), "explain");
+    }
+    return options_.svg.empty() ? code : worse(code, write_map(*report));
   }
 
  private:
   explain::Request request() {
     explain::Request request{{options_.variant, overrides_}};
     request.seed = options_.seed;
-    request.jobs = options_.jobs == 0 ? available_processors() : options_.jobs;
+    request.runner = {options_.jobs == 0 ? available_processors() : options_.jobs, output::is_interrupted,
+                      cache_.get()};
     request.runs_max = options_.runs.value_or(request.runs_max);
     request.seeks_remedies = !options_.causes_only;
     request.maps_limits = options_.limits;
-    request.is_cancelled = output::is_interrupted;
     request.on_result = [this](const explain::Report& so_far) { show_result(so_far); };
     request.on_progress = [this](std::size_t done, std::size_t planned) {
       done_ = done;
@@ -142,9 +148,9 @@ class ExplainCommand {
   std::string applied_text(const explain::Report& report, std::uint64_t number, std::string diff,
                            const std::vector<PolicyExport>& exports) const {
     std::erase(diff, '\r');
-    std::string text =
-        fmt::format("{}\n{}\nWrote {}. To run it: {}\n", remedy_text(report.remedies[number - 1], number, layout_),
-                    diff, options_.output, run_command_line(options_.output, report));
+    std::string text = options_.all || options_.limits ? final_text(report) + "\n" : "";
+    text += fmt::format("{}\n{}\nWrote {}. To run it: {}\n", remedy_text(report.remedies[number - 1], number, layout_),
+                        diff, options_.output, run_command_line(options_.output, report));
     if (!exports.empty()) text += "To export the changed policies:\n";
     for (const PolicyExport& file : exports)
       text += fmt::format("  orrery export {}{} --call {} --to {}{}{}\n", shell_word(options_.output),
@@ -165,6 +171,7 @@ class ExplainCommand {
   const ExplainOptions& options_;
   const ScenarioText& text_;
   const Overrides overrides_;
+  const std::unique_ptr<trials::AnswerStore> cache_ = trials::open_answer_cache();
   ExplainLayout layout_;
   ProgressLine progress_;
   LiveText live_;

@@ -51,10 +51,8 @@ inline Command declare_explain(ExplainOptions& options) {
       .completes([](const Words&) { return Words{"1", "2", "3"}; });
   command.option("-o,--output,--out", "FILE", options.output, "File for the scenario that --apply writes")
       .writes(Writes::new_file);
-  command
-      .flag("--limits", options.limits,
-            "Print a map of the load against the fault's length, for the design and each remedy")
-      .excludes("--apply", "the latter prints only the difference");
+  command.flag("--limits", options.limits,
+               "Print a map of the load against the fault's length, for the design and each remedy");
   command.option("--svg", "FILE", options.svg, "Write the map of --limits as a picture").writes(Writes::picture);
   command.flag("--json", options.json, "Print the explanation as JSON");
   command.flag("-q,--quiet", options.quiet, "Print only the remedies and the summary")

@@ -57,7 +57,8 @@ class ReportText {
     add_rejected();
     if (is_final_) add({"\n" + paragraph(report.summary)});
     omissions_at_ = passages_.size();
-    if (is_final_ && !report.remedies.empty()) add({"To apply a remedy, add: --apply 1 -o repaired.yaml\n"});
+    if (is_final_ && layout.offers_apply && !report.remedies.empty())
+      add({"To apply a remedy, add: --apply 1 -o repaired.yaml\n"});
     if (is_final_ && !report.findings.empty())
       add({fmt::format("To repeat a run, add its options to: {}\n", command), Importance::remedy});
   }

@@ -14,6 +14,7 @@ struct ExplainLayout {
   bool shows_all = false;     // everything, in any number of rows
   Paint paint = Paint();
   bool shows_findings = true;  // otherwise only the remedies and the summary
+  bool offers_apply = true;
 };
 
 // `command` repeats the explained run. Without it the report is provisional, and has no closing lines.

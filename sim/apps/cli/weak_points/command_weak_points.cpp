@@ -16,6 +16,7 @@
 #include "parts/kit/program_binding.h"
 #include "run/programs.h"
 #include "run/text_table.h"
+#include "study/trials/answer_cache.h"
 #include "study/weak_points/gate.h"
 #include "study/weak_points/report_json.h"
 #include "study/weak_points/search.h"
@@ -234,8 +235,8 @@ tl::expected<weak_points::Report, RunError> search_weak_points(const WeakPointsO
   ProgressLine progress(options.progress);
   weak_points::Request request{{variants->front().variant, variants->front().overrides}};
   request.seed = options.seed;
-  request.jobs = options.jobs == 0 ? available_processors() : options.jobs;
-  request.is_cancelled = output::is_interrupted;
+  const auto cache = trials::open_answer_cache();
+  request.runner = {options.jobs == 0 ? available_processors() : options.jobs, output::is_interrupted, cache.get()};
   request.on_progress = [&](const weak_points::Report& so_far) {
     progress.tell([&](double seconds) {
       const std::size_t left = so_far.planned - std::min(so_far.planned, so_far.runs);
