@@ -13,6 +13,7 @@
 #include "parts/metrics/link_metrics.h"
 #include "parts/metrics/load_metrics.h"
 #include "parts/metrics/operation_metrics.h"
+#include "parts/pubsub/subscription_metrics.h"
 #include "patterns/registry.h"
 
 namespace orrery {
@@ -131,6 +132,7 @@ void Metrics::read(const DataReport& data) {
   for (const auto& [subject, measure] : measures_) {
     if (auto* reader = dynamic_cast<DataMeasure*>(measure.get())) reader->read(data);
     if (auto* reader = dynamic_cast<LoadMeasure*>(measure.get())) reader->read(data);
+    if (std::get<const MetricFamily*>(subject) == &subscription_metrics) read_lost_messages(*measure, data);
   }
 }
 

@@ -15,6 +15,10 @@ struct Retried {
 inline constexpr EventOf<Retried> kRetried{
     "retried", Tone::undecided, Weight::detail,
     "retries operation {operation} at {target}[ after {waited}]: attempt {attempt}"};
+// Whether the event begins a retry, of a call or of a client that has a protocol of its own.
+inline bool is_retry(const Record& event) {
+  return event.name == calls::kAttempted.id() ? calls::kAttempted.of(event).attempt > 1 : event.name == kRetried.id();
+}
 using calls::kGaveUp;
 using calls::kRedirected;
 

@@ -1,5 +1,5 @@
-// Reports one piece of a consumer's work. Each step is told once, and this class tells the Records, the call log and
-// the ledger.
+// Reports one piece of a consumer's work. The consumer calls one function for each step, and this class writes the
+// Record, updates the span in the call log and informs the ledger.
 #pragma once
 
 #include <cstdint>

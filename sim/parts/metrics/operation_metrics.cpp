@@ -136,7 +136,7 @@ void OperationsMeasure::on_event(const Record& record) {
       late->intended = late->intended - kStartedLate.of(record).delay;
   } else if (record.name == calls::kPartAnswered.id()) {
     if (Open* answered = open_.find(operation_key(record))) answered->is_partial = true;
-  } else if (record.name != calls::kAttempted.id() || calls::kAttempted.of(record).attempt > 1) {
+  } else if (client::is_retry(record) || record.name == kRedirected.id()) {
     const Open* open = open_.find(operation_key(record));
     (record.name == kRedirected.id() ? redirects_ : retries_)
         .add(window().date_of_request(open != nullptr ? open->intended : record.time, record.time));

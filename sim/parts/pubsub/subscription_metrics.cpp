@@ -12,6 +12,7 @@
 #include "parts/kit/measure.h"
 #include "parts/kit/node_kind.h"
 #include "parts/kit/window_state.h"
+#include "parts/metrics/data_report.h"
 #include "parts/metrics/request_events.h"
 #include "parts/pubsub/broker_events.h"
 #include "parts/pubsub/delivery_account.h"
@@ -47,12 +48,12 @@ constexpr Metric kOfSubscriptions[] = {
      .summary = "figure",
      .caption = {"message~ processed out of order[ by ]", Aggregation::total, Better::zero},
      .is_safety = true},
-    {.name = "lost_messages",
+    {.name = kLostMessagesMetric,
      .unit = MetricUnit::count,
      .help =
          "Successfully published messages that a group of consumers or subscribers will never process, over the whole "
          "run. A message is lost if the group skips it (a seek, an offset reset), commits its offset and then fails, "
-         "or gives up on it without a dead-letter topic, if retention deletes it while the group is down or blocked, "
+         "or gives up on it without a dead-letter topic, if retention deletes it before the group has fetched it, "
          "or if the broker loses it. Messages that are waiting, in progress or in a dead-letter topic are not lost, "
          "nor are those that its filter excludes or that precede its first subscription",
      .summary = "figure",
@@ -115,6 +116,16 @@ constexpr Metric kOfSubscriptions[] = {
      .caption = {"total time without a consumer[ in ], summed over partitions", Aggregation::total, Better::lower}},
 };
 
+// The ledger also charges a group with writes that never reached its topic, and with dead letters that were erased.
+std::int64_t messages_lost_by(const DataAccount& account) {
+  std::int64_t lost = 0;
+  for (const DataIncident& loss : account.losses)
+    if (loss.place == account.group && loss.cause != LossCause::unpublished && loss.cause != LossCause::fallback &&
+        loss.cause != LossCause::letter_erased)
+      lost += loss.count;
+  return lost;
+}
+
 class SubscriptionMeasure final : public Measure, public RequestSampler {
  public:
   SubscriptionMeasure(NodeSet nodes, Window window)
@@ -125,10 +136,11 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
   void on_system(const SystemGraph& system) override {
     for (const GroupSpec& group : system.groups())
       if (group.kind->consumer && !processes_messages(*group.kind)) others_.insert(group.nodes.begin(), group.nodes.end());
-    is_measured_ = std::ranges::any_of(system.groups(), [this](const GroupSpec& group) {
-      return processes_messages(*group.kind) &&
-             std::ranges::any_of(group.nodes, [this](NodeId node) { return nodes().contains(node); });
-    });
+    for (const GroupSpec& group : system.groups())
+      if (processes_messages(*group.kind) &&
+          std::ranges::any_of(group.nodes, [this](NodeId node) { return nodes().contains(node); }))
+        groups_.insert(group.name);
+    is_measured_ = !groups_.empty();
   }
   void on_start(const RunInfo& info) override { account_.on_start(info); }
   void on_record(const Record& record) override {
@@ -142,10 +154,15 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
   }
   void on_finish() override {
     for (auto& [partition, since] : unowned_since_) unowned_.add(std::exchange(since, end()), end());
-    account_.update_losses();
     waiting_.clear();
     if (const auto oldest = account_.oldest_waiting(); oldest && lasts_until(window(), end()))
       waiting_.push_back((end() - *oldest).nanoseconds());
+  }
+  void read(const DataReport& report) {
+    std::int64_t lost = 0;
+    for (const DataAccount& account : report.accounts)
+      if (groups_.contains(account.group)) lost += messages_lost_by(account);
+    lost_ = lost;
   }
 
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
@@ -153,7 +170,7 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
     if (metric == "handled") return handled_.total();
     if (metric == "reprocessed") return handled_again_.total();
     if (metric == "out_of_order") return out_of_order_.total();
-    if (metric == "lost_messages") return static_cast<double>(account_.lost_count());
+    if (metric == kLostMessagesMetric) return static_cast<double>(lost_ ? *lost_ : forecast().lost_count());
     if (metric == "filtered_messages") return filtered_.total();
     if (metric == "unowned_time") return static_cast<double>(unowned_.total().nanoseconds());
     return statistic_of(histogram(metric), statistic);
@@ -181,9 +198,13 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
   bool is_member(NodeId node) const {
     return nodes().contains(node) && !others_.contains(node);
   }
+  const DeliveryAccount& forecast() const {
+    account_.update_losses();
+    return account_;
+  }
   std::optional<FigureRange> delivery_range(std::string_view statistic, bool counts_failures) const {
     const auto is_in_window = [this](const DeliveryAccount::Message* one) { return window().contains(one->published); };
-    const DeliveryAccount::Unprocessed unprocessed = account_.unprocessed();
+    const DeliveryAccount::Unprocessed unprocessed = forecast().unprocessed();
     std::vector<std::int64_t> ages;
     for (const DeliveryAccount::Message* message : unprocessed.pending)
       if (is_in_window(message)) ages.push_back((end() - message->published).nanoseconds());
@@ -220,7 +241,9 @@ class SubscriptionMeasure final : public Measure, public RequestSampler {
     if (change.owner == kNoNode && nodes().contains(change.former)) unowned_since_[partition] = when;
   }
 
-  DeliveryAccount account_;
+  mutable DeliveryAccount account_;  // its forecast is computed only on demand
+  std::set<std::string> groups_;  // those that process messages and have a measured node
+  std::optional<std::int64_t> lost_;  // by these groups; set exactly when the ledger has reported
   std::set<NodeId> others_;  // consumers that the account cannot follow
   bool is_measured_ = true;  // false if a stored scenario asks about nodes that process no messages
   Count handled_{window()}, handled_again_{window()}, out_of_order_{window()}, filtered_{window()};
@@ -239,6 +262,10 @@ bool processes_messages(const NodeKind& kind) {
   if (!kind.consumer || kind.consumer->effect == ConsumerRole::Effect::none) return kind.consumer.has_value();
   return kind.consumer->effect == ConsumerRole::Effect::calls &&
          std::ranges::count(kind.fields, event_sourcing::kReading.id(), &Field::id) == 0;
+}
+
+void read_lost_messages(Measure& measure, const DataReport& report) {
+  if (auto* reader = dynamic_cast<SubscriptionMeasure*>(&measure)) reader->read(report);
 }
 
 constinit const MetricFamily subscription_metrics{"messages to process", processes_messages, kOfSubscriptions,

@@ -2,6 +2,7 @@
 
 #include "parts/calls/ambassador_events.h"
 #include "parts/calls/call_events.h"
+#include "parts/clients/client_events.h"
 #include "parts/kit/node_kind.h"
 #include "parts/metrics/request_events.h"
 #include "patterns/ambassador/connection_events.h"
@@ -120,7 +121,7 @@ class ProxiesMeasure final : public RequestEventMeasure, public RequestSampler {
     return CountedEvents(kProxyTimedOut, kProxyOverflowed).contains(event.name);
   }
   void on_event(const Record& event) override {
-    if (event.name == kAttempted.id() && kAttempted.of(event).attempt > 1) retries_.add(event.time);
+    if (client::is_retry(event)) retries_.add(event.time);
   }
 
   Count retries_{window()};

@@ -77,10 +77,6 @@ constexpr Metric kOfBacklogs[] = {
      .caption = {"largest backlog of unpublished changes", Aggregation::so_far, Better::lower}},
 };
 
-std::int64_t rank_of(const Commit& change) {
-  return change.position == kNoPosition ? change.time.nanoseconds() : change.position;
-}
-
 bool is_relay(const NodeKind& kind) { return kind.name == "relay"; }
 
 bool is_read_model(const NodeKind& kind) {
@@ -109,7 +105,7 @@ void ProjectionMeasure::on_record(const Record& record) {
   if (keeps_history_at(window().date_of_request(Instant::start(), record.time))) commits_.follow(record);
   if (record.kind == RecordKind::restarted && nodes().contains(record.node)) {
     back_[record.node] = {record.time, false};
-    is_shown_.erase(record.node);
+    if (const auto shown = shown_.find(record.node); shown != shown_.end()) shown->second.forget_items();
   }
   if (record.kind == RecordKind::state && record.name == cqrs::kBehind.name.id()) follow_behind(record);
   if (record.kind != RecordKind::event) return follow_holes(record);
@@ -117,33 +113,26 @@ void ProjectionMeasure::on_record(const Record& record) {
   if (!nodes().contains(record.node)) return;
   if (const auto fed = cqrs::kFedBy.in(record); fed && fed->is_broker) has_publishers_ = true;
   if (record.name != cqrs::kProjected.id()) return;
-  const auto fate = [this, view = record.node](const Commit& commit) { return fate_of(view, commit); };
+  const auto fate = [this, view = record.node](const Commit& commit) {
+    const auto shown = shown_.find(view);
+    return shown == shown_.end() ? FollowedCommits::Fate::pending : shown->second.fate_of(item_of(commit));
+  };
   const Commit* change = commits().find(record.node, cqrs::kProjected.of(record), fate);
   is_unknown_ = change == nullptr;
   if (change == nullptr) return;
-  std::int64_t& latest = shown_[record.node][change->store];
-  latest = std::max(latest, rank_of(*change));
-  std::vector<bool>& is_shown = is_shown_[record.node];
-  is_shown.resize(commits().all().size());
-  const auto position = static_cast<std::size_t>(change - commits().all().data());
-  if (is_shown[position]) return;  // a redelivery
-  is_shown[position] = true;
+  const ReaderProgress::Item item = item_of(*change);
+  if (!shown_[record.node].finish(item)) return;  // a redelivery
   std::vector<bool>& was_shown = was_shown_[record.node];
-  was_shown.resize(is_shown.size());
+  was_shown.resize(commits().all().size());
   // Applying a change again after a restart says nothing about the period of its write.
-  const Instant date = was_shown[position] ? record.time : window().date_of_request(change->time, record.time);
-  was_shown[position] = true;
+  const Instant date = was_shown[item.number] ? record.time : window().date_of_request(change->time, record.time);
+  was_shown[item.number] = true;
   lag_.add(date, (record.time - change->time).nanoseconds());
 }
 
-FollowedCommits::Fate ProjectionMeasure::fate_of(NodeId view, const Commit& commit) const {
-  using enum FollowedCommits::Fate;
-  const auto position = static_cast<std::size_t>(&commit - commits().all().data());
-  const auto shown = is_shown_.find(view);
-  if (shown != is_shown_.end() && position < shown->second.size() && shown->second[position]) return applied;
-  const auto stores = shown_.find(view);
-  if (stores == shown_.end() || !stores->second.contains(commit.store)) return pending;
-  return rank_of(commit) > stores->second.at(commit.store) ? pending : missed;
+ReaderProgress::Item ProjectionMeasure::item_of(const Commit& commit) const {
+  return {static_cast<std::size_t>(&commit - commits().all().data()), commit.store,
+          commit.position == kNoPosition ? commit.time.nanoseconds() : commit.position};
 }
 
 void ProjectionMeasure::follow_holes(const Record& record) {
@@ -166,20 +155,21 @@ void ProjectionMeasure::follow_messages(const Record& record) {
     lag_.add(window().date_of_request(*published, record.time), (record.time - *published).nanoseconds());
 }
 
-std::size_t ProjectionMeasure::next_unapplied(NodeId view, const Shown& shown, std::size_t from) const {
+std::size_t ProjectionMeasure::next_unapplied(NodeId view, const ReaderProgress& shown, std::size_t from) const {
   std::set<NodeId> groups = commits().origins_of(view);
   const bool reads_all_stores = !groups.empty();
-  for (const auto& [node, rank] : shown) groups.insert(commits().first_of_group(node));
+  for (const auto& [node, rank] : shown.ranks()) groups.insert(commits().first_of_group(node));
   for (; from < commits().all().size(); ++from) {
     const Commit& commit = commits().all()[from];
     if (commit.is_erased() || !groups.contains(commits().first_of_group(commit.store))) continue;
-    const auto latest = shown.find(commit.store);
-    if (latest == shown.end() ? reads_all_stores : rank_of(commit) > latest->second) break;
+    if (shown.fate_of(item_of(commit)) == FollowedCommits::Fate::pending &&
+        (reads_all_stores || shown.ranks().contains(commit.store)))
+      break;
   }
   return from;
 }
 
-std::vector<std::int64_t> ProjectionMeasure::unapplied_ages(NodeId view, const Shown& shown, std::size_t limit) const {
+std::vector<std::int64_t> ProjectionMeasure::unapplied_ages(NodeId view, const ReaderProgress& shown, std::size_t limit) const {
   const std::span<const Commit> all = commits().all();
   std::vector<std::int64_t> ages;
   for (std::size_t at = searches_.at(view).next; ages.size() < limit; ++at) {
@@ -195,7 +185,7 @@ void ProjectionMeasure::on_finish() {
   unapplied_.clear();
   for (const auto& [view, shown] : shown_) {
     Search& search = searches_[view];
-    if (const std::size_t sources = commits().origins_of(view).size() + shown.size(); search.sources != sources)
+    if (const std::size_t sources = commits().origins_of(view).size() + shown.ranks().size(); search.sources != sources)
       search = {sources};
     search.next = next_unapplied(view, shown, search.next);
     for (const std::int64_t age : unapplied_ages(view, shown, 1)) unapplied_.push_back(age);
@@ -238,24 +228,41 @@ Histogram ProjectionMeasure::histogram(std::string_view metric) const {
   return lag_.with(unapplied_);
 }
 
+namespace {
+
+std::uint64_t backlog_key(const Commit& change) {
+  return CommitHistory::key_of(change.store, change.entity, change.version);
+}
+
+}  // namespace
+
+// A later commit can have the version of an erased one.
+void BacklogMeasure::drop_erased() {
+  for (const Commit& commit : commits().all())
+    if (commit.is_erased() && commits().history().find(commit.store, commit.entity, commit.version) == nullptr)
+      for (auto& [relays, backlog] : backlogs_) backlog.changes.take(backlog_key(commit));
+}
+
 void BacklogMeasure::on_record(const Record& record) {
-  if (keeps_history_at(record.time)) committed_ = commits_.follow(record);
+  if (keeps_history_at(record.time)) update_ = commits_.take(record).kind;
   if (record.time >= window().end) return;
-  const auto key_of = [](const Commit& change) {
-    return CommitHistory::key_of(change.store, change.entity, change.version);
-  };
-  const Commit* committed = history_keeper<BacklogMeasure>().committed_;
-  if (record.kind != RecordKind::event || (committed != nullptr && is_fence(committed->entity))) return;
+  const CommitHistory::Update::Kind update = history_keeper<BacklogMeasure>().update_;
+  const Commit* committed = update == CommitHistory::Update::appended ? &commits().all().back() : nullptr;
+  // A store that has recovered nothing shows that only with its next commit.
+  if (update == CommitHistory::Update::recovered ||
+      (committed != nullptr && commits().history().log_length(committed->store) == 1))
+    drop_erased();
+  if (committed != nullptr && is_fence(committed->entity)) return;
   if (const auto relay = cqrs::kRelayBegan.in(record); relay && nodes().contains(record.node))
     backlogs_[commits().first_of_group(record.node)].stores.insert(relay->store);
   std::size_t longest = 0;
   for (auto& [relays, backlog] : backlogs_) {
     if (committed != nullptr && (backlog.stores.contains(committed->store) ||
                                  commits().origins_of(relays).contains(commits().first_of_group(committed->store))))
-      backlog.changes.set(key_of(*committed), true);
+      backlog.changes.set(backlog_key(*committed), true);
     if (const auto done = consuming::kMessageDone.in(record); done && commits().first_of_group(record.node) == relays)
       if (const Commit* relayed = commits().find(record.node, done->operation, done->key, done->number))
-        backlog.changes.take(key_of(*relayed));
+        backlog.changes.take(backlog_key(*relayed));
     longest = std::max(longest, backlog.changes.size());
   }
   longest_.set(record.time, static_cast<std::int64_t>(longest));

@@ -32,26 +32,24 @@ class ProjectionMeasure final : public Measure, public RequestSampler {
     Instant since;
     bool is_behind = false;
   };
-  // By store: the latest change that a view shows, by position or, if the store has no single log, by time.
-  using Shown = std::map<NodeId, std::int64_t>;
   // The commits before `next` need no second look until the view gets another source.
   struct Search {
     std::size_t sources = 0, next = 0;
   };
 
-  FollowedCommits::Fate fate_of(NodeId view, const Commit& commit) const;
+  // Its rank is its position or, if the store has no single log, its time.
+  ReaderProgress::Item item_of(const Commit& commit) const;
   void follow_behind(const Record& record);
   void follow_holes(const Record& record);
   void follow_messages(const Record& record);
-  std::size_t next_unapplied(NodeId view, const Shown& shown, std::size_t from) const;
+  std::size_t next_unapplied(NodeId view, const ReaderProgress& shown, std::size_t from) const;
   // The ages of up to `limit` changes of the window that the view has not applied, oldest first.
-  std::vector<std::int64_t> unapplied_ages(NodeId view, const Shown& shown, std::size_t limit) const;
+  std::vector<std::int64_t> unapplied_ages(NodeId view, const ReaderProgress& shown, std::size_t limit) const;
   const FollowedCommits& commits() const { return history_keeper<ProjectionMeasure>().commits_; }
 
   FollowedCommits commits_;
-  std::map<NodeId, Shown> shown_;  // by view
-  std::map<NodeId, std::vector<bool>> is_shown_;  // by view and commit, since the view last started
-  std::map<NodeId, std::vector<bool>> was_shown_;  // likewise, since the run started
+  std::map<NodeId, ReaderProgress> shown_;  // by view, once it has shown a known change
+  std::map<NodeId, std::vector<bool>> was_shown_;  // by view and commit, also before a restart
   std::map<NodeId, Search> searches_;  // by view
   bool has_publishers_ = false;
   FlatTable<Instant> published_;  // by operation: when a broker first stored its message
@@ -78,12 +76,13 @@ class BacklogMeasure final : public Measure {
  private:
   struct Backlog {
     std::set<NodeId> stores;
-    FlatTable<bool> changes;  // by store, entity and version
+    FlatTable<bool> changes;  // by store, entity and version; none of them is erased
   };
+  void drop_erased();
   const FollowedCommits& commits() const { return history_keeper<BacklogMeasure>().commits_; }
 
   FollowedCommits commits_;
-  const Commit* committed_ = nullptr;   // by the latest Record
+  CommitHistory::Update::Kind update_ = CommitHistory::Update::none;  // by the latest Record; only in the keeper
   std::map<NodeId, Backlog> backlogs_;  // by the first node of a group of relays
   PeakLevel longest_{window()};
 };

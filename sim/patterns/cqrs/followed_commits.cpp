@@ -1,6 +1,9 @@
 #include "patterns/cqrs/followed_commits.h"
 
+#include <algorithm>
 #include <utility>
+
+#include "base/core/check.h"
 
 namespace orrery {
 
@@ -50,6 +53,23 @@ const Commit* FollowedCommits::find(NodeId reader, OperationNumber operation, st
     if (best == nullptr || rank(commit) > rank(*best)) best = &commit;
   }
   return best;
+}
+
+bool ReaderProgress::finish(const Item& item) {
+  ORRERY_CHECK(item.rank >= 0, "a rank that is not negative");
+  std::int64_t& highest = ranks_[item.origin];
+  highest = std::max(highest, item.rank);
+  if (item.number >= is_finished_.size()) is_finished_.resize(2 * item.number + 1);
+  if (is_finished_[item.number]) return false;
+  is_finished_[item.number] = true;
+  return true;
+}
+
+FollowedCommits::Fate ReaderProgress::fate_of(const Item& item) const {
+  using enum FollowedCommits::Fate;
+  if (item.number < is_finished_.size() && is_finished_[item.number]) return applied;
+  const auto highest = ranks_.find(item.origin);
+  return highest == ranks_.end() || item.rank > highest->second ? pending : missed;
 }
 
 }  // namespace orrery

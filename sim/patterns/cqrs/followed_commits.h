@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <set>
 #include <span>
 #include <vector>
@@ -45,6 +46,28 @@ class FollowedCommits {
   // Both have an entry for every node of the run, and name a group by its first node.
   std::vector<std::set<NodeId>> origins_;  // the groups whose changes reach the node
   std::vector<NodeId> relayed_;            // the group that it reads as a relay, or kNoNode
+};
+
+// What one reader has finished. An item has a number, from 0, and a rank in the order of its origin.
+class ReaderProgress {
+ public:
+  struct Item {
+    std::size_t number = 0;
+    NodeId origin = kNoNode;
+    std::int64_t rank = 0;  // not negative
+  };
+
+  // Returns false if the item was finished before.
+  bool finish(const Item& item);
+  FollowedCommits::Fate fate_of(const Item& item) const;
+  // The reader has restarted, and may finish each item again. Its items are missed until then.
+  void forget_items() { is_finished_.clear(); }
+  // By origin: the highest rank that it has ever finished.
+  const std::map<NodeId, std::int64_t>& ranks() const { return ranks_; }
+
+ private:
+  std::vector<bool> is_finished_;  // by number; the rank of each such item is at most that of its origin
+  std::map<NodeId, std::int64_t> ranks_;
 };
 
 }  // namespace orrery

@@ -37,7 +37,7 @@ void FollowedWork::add_readers(const GroupSpec& group) {
     for (const GroupSpec* store : is_filtered ? SystemGraph::Groups() : path.stores) {
       commits_.add_origin(node, store->nodes.front());
       for (std::size_t i = 0; i < store->nodes.size(); ++i)
-        if (!path.is_paired || i == position % store->nodes.size()) reader.commits_from[store->nodes[i]] = 0;
+        if (!path.is_paired || i == position % store->nodes.size()) reader.commits_from.insert(store->nodes[i]);
     }
     if (path.has_publishers) add_producers(reader, path);
     reads_messages_ = reads_messages_ || path.has_publishers;
@@ -53,7 +53,7 @@ void FollowedWork::add_producers(Reader& reader, const EventPath& path) {
   };
   for (const GroupSpec* producer : path.system->publishers_to(*topic.broker))
     if (std::ranges::none_of(producer->links, is_elsewhere))
-      for (const NodeId node : producer->nodes) reader.messages_from[node] = 0;
+      reader.messages_from.insert(producer->nodes.begin(), producer->nodes.end());
 }
 
 void FollowedWork::add_items(const Record& record) {
@@ -95,10 +95,7 @@ std::optional<Instant> FollowedWork::on_record(const Record& record) {
   const auto finish_commit = [&](const Commit* commit) {
     if (commit != nullptr) since = finish(item_of(*commit), reader);
   };
-  const auto fate_of = [&](const Commit& commit) {
-    const bool is_finished = item_of(commit) < reader.is_finished.size() && reader.is_finished[item_of(commit)];
-    return is_finished ? FollowedCommits::Fate::applied : FollowedCommits::Fate::pending;
-  };
+  const auto fate_of = [&](const Commit& commit) { return reader.commits.fate_of(ranked(item_of(commit))); };
   if (is(kProjected) || is(kRecovered)) finish_commit(commits_.find(record.node, record.as<Projected>(), fate_of));
   const auto done = consuming::kMessageDone.in(record);
   if (!done && !given_up) return since;
@@ -115,12 +112,8 @@ std::optional<Instant> FollowedWork::on_record(const Record& record) {
 }
 
 std::optional<Instant> FollowedWork::finish(std::size_t item, Reader& reader) const {
-  auto& lanes = items_[item].broker == kNoNode ? reader.commits_from : reader.messages_from;
-  if (const auto lane = lanes.find(items_[item].origin); lane != lanes.end())
-    lane->second = std::max(lane->second, item + 1);
-  reader.is_finished.resize(items_.size());
-  if (reader.is_finished[item] || reader.begins == Instant::max()) return std::nullopt;
-  reader.is_finished[item] = true;
+  ReaderProgress& progress = items_[item].broker == kNoNode ? reader.commits : reader.messages;
+  if (!progress.finish(ranked(item)) || reader.begins == Instant::max()) return std::nullopt;
   return std::max(items_[item].time, reader.begins);
 }
 
@@ -129,9 +122,9 @@ bool FollowedWork::is_waiting(std::size_t number, const Reader& reader) const {
   if (reader.skips_earlier && item.time < reader.begins) return false;
   if (item.broker == kNoNode ? commits_.all()[item.commit].is_erased() : item.broker != reader.broker) return false;
   if (item.broker == kNoNode && !reader.is_view && is_fence(commits_.all()[item.commit].entity)) return false;
-  const auto& lanes = item.broker == kNoNode ? reader.commits_from : reader.messages_from;
-  const auto lane = lanes.find(item.origin);
-  return lane != lanes.end() && number >= lane->second;
+  const bool is_commit = item.broker == kNoNode;
+  return (is_commit ? reader.commits : reader.messages).fate_of(ranked(number)) == FollowedCommits::Fate::pending &&
+         (is_commit ? reader.commits_from : reader.messages_from).contains(item.origin);
 }
 
 std::optional<Instant> FollowedWork::oldest_unfinished(NodeId node) {

@@ -8,12 +8,13 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "base/core/flat_table.h"
 #include "parts/kit/system_graph.h"
 #include "parts/pubsub/event_path.h"
-#include "patterns/cqrs/cqrs_metrics.h"
+#include "patterns/cqrs/followed_commits.h"
 
 namespace orrery::cqrs {
 
@@ -41,15 +42,17 @@ class FollowedWork {
     bool is_view = false;    // a change is finished when the served view shows it
     NodeId store = kNoNode;  // if it has a subscription at an event store
     NodeId broker = kNoNode;
-    // For each origin that it reads: the item after the latest that it has finished.
-    std::map<NodeId, std::size_t> commits_from = {}, messages_from = {};
-    std::vector<bool> is_finished = {};  // by item
-    std::size_t next = 0;                // no earlier item is unfinished
+    std::set<NodeId> commits_from = {}, messages_from = {};  // the origins that it reads
+    ReaderProgress commits = {}, messages = {};              // an item's rank is its number
+    std::size_t next = 0;                                    // no earlier item is unfinished
   };
 
   void add_readers(const GroupSpec& group);
   static void add_producers(Reader& reader, const EventPath& path);
   void add_items(const Record& record);
+  ReaderProgress::Item ranked(std::size_t item) const {
+    return {item, items_[item].origin, static_cast<std::int64_t>(item)};
+  }
   std::optional<Instant> finish(std::size_t item, Reader& reader) const;
   bool is_waiting(std::size_t number, const Reader& reader) const;
 

@@ -2,26 +2,15 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "parts/data/log_capture.h"
-#include "parts/events/event_sourcing_events.h"
-#include "parts/kit/setting_condition.h"
 #include "parts/kit/store_operations.h"
-#include "parts/kit/story_clock.h"
 #include "run/ledger/audit.h"
 #include "run/ledger/closing.h"
 
 namespace orrery::ledger {
 
-namespace {
-
-std::int64_t event_id(const StoredEvent& event) { return Digest().add(event.effect).add(event.key).value(); }
-
-}  // namespace
-
-Ledger::Ledger(const SystemGraph& system, World& world) : world_(world), book_(system) {
-  effects_.set_system(system);
+Ledger::Ledger(const SystemGraph& system, World& world)
+    : world_(world), book_(system), side_effects_(system, book_, world) {
   for (const GroupSpec& group : system.groups())
     has_sagas_ = has_sagas_ || std::ranges::any_of(group.handlers, &steps::Handler::is_saga);
   world.add_sink(*this);
@@ -49,7 +38,8 @@ DataReport Ledger::report() {
 }
 
 void Ledger::on_record(const Record& record) {
-  if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended) last_fault_ = record.time;
+  if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended)
+    deliveries_.on_fault(record.time);
   if (record.kind == RecordKind::fault_began) background_.fault_began();
   if (!book_.topology.has(record.node)) return;
   switch (record.kind) {
@@ -60,8 +50,6 @@ void Ledger::on_record(const Record& record) {
     case RecordKind::event:
       if (record.name == kLogPositionGone.id())
         book_.nodes[index(book_.topology.reader_of(record.node))].is_stuck = true;
-      if (const auto command = event_sourcing::kCommandAcknowledged.in(record))
-        require_write({command->client, command->operation}, *book_.topology.of(record.node).group);
       break;
     case RecordKind::started: {
       Instant& started = book_.nodes[index(book_.topology.reader_of(record.node))].started;
@@ -80,7 +68,7 @@ void Ledger::on_record(const Record& record) {
       if (record.as<records::Restarted>().has_disk) break;
       book_.nodes[index(record.node)].has_lost_disk = true;
       book_.nodes[index(record.node)].disk_lost = world_.now();
-      if (is_view(*book_.topology.of(record.node).group->kind)) begin_rereading(record.node, true);
+      if (is_view(*book_.topology.of(record.node).group->kind)) deliveries_.begin_rereading(record.node, true);
       break;
     default: return;
   }
@@ -95,12 +83,12 @@ void Ledger::on_restarted(NodeId node) {
     audit_leaderless(book_, world_, group);
 }
 
-// The client's own path may not show which store must have the write, as behind a facade. A step's retry is another
-// operation, and its first attempt may be the one that is stored. A copy of a stored write is no new application.
-void Ledger::require_write(const Origin& origin, const GroupSpec& server) {
-  Entry* entry = book_.find(origin);
-  if (entry != nullptr && !is_query(entry->write.name) &&
-      book_.topology.of(origin.client).group->kind->has_operations && entry->applications.empty() &&
+// A step's retry is another operation, and its first attempt may be the one that is stored. So only a client's
+// operation must be found in the store. A copy of a stored write is no new application.
+void Ledger::require_write(const Origin& origin, const GroupSpec& server, Name operation) {
+  Entry* entry = is_query(operation) ? nullptr : book_.find(origin);
+  if (entry != nullptr && entry->applications.empty() && !is_query(entry->write.name) &&
+      book_.topology.of(origin.client).group->kind->has_operations && supports(server, operation) &&
       std::ranges::count(entry->unwritten, &server) == 0)
     entry->unwritten.push_back(&server);
 }
@@ -232,55 +220,9 @@ void Ledger::settle_if_done(Entry& entry) {
     ++(is_acknowledged ? account.acknowledged : account.unacknowledged);
     if (is_acknowledged && book_.first_kept[number].operation == 0) book_.first_kept[number] = entry.write;
   }
-  for (const Obligation& obligation : entry.obligations)
-    if (!obligation.handling) add_backlog(obligation.reader, -1);
+  deliveries_.cancel(entry);
   if (const auto slot = book_.slots.take(static_cast<std::uint64_t>(entry.write.operation)))
     book_.entries.release(*slot);
-}
-
-Obligation& Ledger::owe(Entry& entry, NodeId reader) {
-  const auto found = std::ranges::lower_bound(entry.obligations, reader, {}, &Obligation::reader);
-  if (found != entry.obligations.end() && found->reader == reader) return *found;
-  ++entry.unsettled;
-  add_backlog(reader, 1);
-  return *entry.obligations.insert(found, {.reader = reader, .is_published = false});
-}
-
-void Ledger::add_backlog(NodeId reader, std::int64_t events) {
-  world_.report_load(reader, {LoadSample::Kind::backlog, book_.nodes[index(reader)].backlog += events});
-  ORRERY_CHECK(book_.nodes[index(reader)].backlog >= 0, "a reader to handle no more events than it is owed");
-}
-
-Obligation& Ledger::owe_event(Entry& entry, NodeId reader, std::int64_t id) {
-  Obligation& obligation = owe(entry, reader);
-  obligation.is_published = true;
-  const Event event{reader, id, false};
-  if (book_.topology.of(reader).counts_duplicates || std::ranges::count(entry.events, event) > 0) return obligation;
-  entry.events.push_back(event);
-  if (obligation.is_settled() && obligation.handling != Handling::filtered && !completes(entry, reader, 0)) {
-    obligation.handling.reset();
-    ++entry.unsettled;
-    add_backlog(reader, 1);
-  }
-  return obligation;
-}
-
-// An id of 0 adds nothing.
-bool Ledger::completes(Entry& entry, NodeId reader, std::int64_t id) const {
-  if (book_.topology.of(reader).counts_duplicates) return true;
-  if (const Event event{reader, id, true}; id != 0 && std::ranges::count(entry.events, event) == 0)
-    entry.events.push_back(event);
-  std::int64_t missing = 0;
-  for (const Event& event : entry.events)
-    if (event.reader == reader) missing += event.is_handled ? -1 : 1;
-  return missing <= 0;
-}
-
-void Ledger::owe_published(Entry& entry, NodeId producer, const Readers& readers, std::int64_t id) {
-  for (const NodeId reader : readers) {
-    Obligation& obligation = owe_event(entry, reader, id);
-    if (producer != kNoNode) obligation.producer = producer;
-  }
 }
 
 void Ledger::applied(NodeId store, const StoredEvent& event) {
@@ -330,7 +272,7 @@ void Ledger::applied(NodeId store, const StoredEvent& event) {
     const Topology::Account& consumer = book_.topology.of(reader);
     const std::size_t instance = index(reader) - index(consumer.group->nodes.front());
     if (consumer.is_paired && !consumer.is_shared && instance % account.group->nodes.size() != position) continue;
-    owe_event(*entry, reader, event_id(event)).application = application;
+    deliveries_.owe_event(*entry, reader, event_id(event)).application = application;
   }
   if (entry->state != Entry::State::acknowledged) return;
   count_applications(*entry);
@@ -366,7 +308,9 @@ void Ledger::stamped(NodeId store, const Origin& origin, const Operation& operat
 
 void Ledger::called(NodeId target, const Origin& origin, IdempotencyKey key, const Operation& operation,
                     bool is_fallback) {
-  const GroupSpec& server = *book_.topology.of(target).group;
+  const Topology::Account& account = book_.topology.of(target);
+  const GroupSpec& server = *account.group;
+  if (account.is_optional_store && !is_fallback) return require_write(origin, server, operation.what);
   if ((!is_fallback && !is_broker(*server.kind)) || is_query(operation.what)) return;
   if (leads_to_brokers(server)) {
     // A consumer publishes an event under the operation that caused it.
@@ -377,7 +321,7 @@ void Ledger::called(NodeId target, const Origin& origin, IdempotencyKey key, con
     entry->write.has_fallen_back = entry->write.has_fallen_back || is_fallback;
     const Readers readers = book_.topology.readers_behind(server, operation.topic);
     for (const NodeId reader : readers) tracer_.arrived(reader, origin);
-    owe_published(
+    deliveries_.owe_published(
         *entry, kNoNode, readers,
         event_id(message != nullptr ? *message : StoredEvent{.what = {}, .key = operation.key, .effect = key}));
     return;
@@ -405,33 +349,19 @@ void Ledger::will_publish(NodeId service, const Origin& origin, std::optional<st
   if (entry == nullptr || (!call && is_query(entry->write.name))) return;
   entry->dual_writer = service;
   for (const NodeId reader : call ? account.readers_by_call[*call] : account.forwards)
-    owe(*entry, reader).producer = service;
+    deliveries_.owe(*entry, reader).producer = service;
 }
 
 void Ledger::published(NodeId producer, const StoredEvent& message, NodeId broker, std::string_view topic) {
   if (Entry* entry = book_.find(message.origin); entry != nullptr && message.key >= 0)
-    owe_published(*entry, producer, book_.topology.readers_of(*book_.topology.of(broker).group, topic),
-                  event_id(message));
-}
-
-void Ledger::subscribed(NodeId reader, std::int32_t partition) {
-  NodeState& state = book_.nodes[index(book_.topology.reader_of(reader))];
-  const bool has_lost_position = state.progress != nullptr && book_.nodes[index(reader)].crash.node != kNoNode;
-  if (has_lost_position || (std::ranges::count(state.partitions, partition) > 0 && state.is_saved != false)) return;
-  state.partitions.push_back(partition);
-  state.subscribed = world_.now();
-}
-
-void Ledger::subscription_saved(NodeId reader, bool is_saved) {
-  std::optional<bool>& was_saved = book_.nodes[index(book_.topology.reader_of(reader))].is_saved;
-  was_saved = is_saved || was_saved.value_or(false);
+    deliveries_.owe_published(*entry, producer, book_.topology.readers_of(*book_.topology.of(broker).group, topic),
+                              event_id(message));
 }
 
 // The counter of a key-value store changes together with the row that an operation creates, and stands for nothing.
 void Ledger::handled(NodeId node, const StoredEvent& event, Handling handling) {
   const Origin& origin = event.origin;
-  const bool is_given_up = handling == Handling::set_aside || handling == Handling::discarded;
-  if (is_given_up) sagas_.given_up(book_.topology.index_of(node), origin.operation);
+  if (gives_up(handling)) sagas_.given_up(book_.topology.index_of(node), origin.operation);
   // A change capture has no source, because the audit follows its changes as rows.
   const Link* source = book_.topology.of(node).source;
   if (source == nullptr || event.key < 0 || !book_.topology.has(origin.client) ||
@@ -439,108 +369,15 @@ void Ledger::handled(NodeId node, const StoredEvent& event, Handling handling) {
     return;
   // A message can arrive although its sender got no confirmation.
   if (is_broker(*source->to->kind)) took_effect(source->to->nodes.front(), origin, event.effect);
-  const NodeId reader = book_.topology.reader_of(node);
-  NodeState& state = book_.nodes[index(reader)];
-  state.is_stuck = false;
-  const Instant now = world_.now();
-  if (state.progress == nullptr) state.progress = std::make_unique<Progress>();
-  state.progress->add(origin.operation, now);
-  Entry* entry = book_.find(origin);
-  Obligation* obligation = entry == nullptr ? nullptr : &owe(*entry, reader);
-  Rereading* rereading = book_.nodes[index(node)].rereading.get();
-  const bool is_shown = handling == Handling::processed || handling == Handling::recognised;
-  const bool is_reread =
-      rereading != nullptr && is_shown && !rereading->has.contains(static_cast<std::uint64_t>(origin.operation));
-  if (is_reread) rereading->has.set(static_cast<std::uint64_t>(origin.operation), true);
-  // Only the last of several events settles the obligation.
-  const bool is_last = entry == nullptr || is_given_up || completes(*entry, reader, event_id(event));
-  const bool is_settled = obligation == nullptr || obligation->is_settled();
-  // The write of a reconciler or a backfill never had an entry, so the lack of one does not show a repetition.
-  const bool is_repeated = handling == Handling::processed && book_.nodes[index(origin.client)].has_written &&
-                           (book_.topology.of(node).counts_duplicates ? is_settled : was_processed(reader, event)) &&
-                           !is_reread;
-  if (is_repeated) book_.accounts[book_.topology.index_of(node)].add_duplicate(now, world_.current_event());
-  if (book_.topology.has_hops()) tracer_.handled(node, event, handling, is_repeated);
-  if (is_settled) {
-    if (is_reread && (entry == nullptr || entry->write.is_acknowledged())) --rereading->left;
-    return;
-  }
-  entry->moved = now;
-  if (is_last) discharge(*entry, *obligation, node, reader, handling);
-}
-
-bool Ledger::was_processed(NodeId reader, const StoredEvent& event) {
-  const auto what = static_cast<std::int64_t>(event.what.id());
-  const PackedMap<1>::Key id{Digest().add(index(reader)).add(event_id(event)).add(event.version).add(what).value()};
-  const bool is_known = processed_.find(id).has_value();
-  processed_.set(id);
-  return is_known;
-}
-
-void Ledger::discharge(Entry& entry, Obligation& obligation, NodeId node, NodeId reader, Handling handling) {
-  NodeState& state = book_.nodes[index(reader)];
-  const Instant now = world_.now();
-  if (!obligation.handling) add_backlog(reader, -1);
-  obligation.handler = node;
-  obligation.handling = handling;
-  if (Write& first = book_.first_kept[book_.topology.index_of(node)];
-      first.operation == 0 && entry.write.is_acknowledged())
-    first = entry.write;
-  obligation.time = now;
-  Duration& longest = book_.accounts[book_.topology.index_of(node)].longest_delay;
-  if (entry.write.invoked >= std::max(last_fault_, state.started))
-    longest = std::max(longest, now - entry.write.invoked);
-  obligation.record = world_.current_event();
-  if (!obligation.is_settled()) return;
-  --entry.unsettled;
-  settle_if_done(entry);
-}
-
-void Ledger::rebuilds(NodeId view, bool is_done) {
-  if (!is_done) return begin_rereading(view, false);
-  if (Rereading* rereading = book_.nodes[index(view)].rereading.get()) rereading->is_served = true;
-}
-
-void Ledger::begin_rereading(NodeId view, bool is_served) {
-  NodeState& state = book_.nodes[index(view)];
-  std::int64_t had = state.kept;
-  book_.entries.for_each_acquired([&](const Entry& entry) {
-    if (!entry.write.is_acknowledged()) return;
-    had += std::ranges::count_if(entry.obligations,
-                                 [&](const Obligation& one) { return one.is_settled() && one.handler == view; });
-  });
-  if (state.rereading == nullptr || state.rereading->left <= 0) state.whole_until = world_.now();
-  state.rereading = std::make_unique<Rereading>(Rereading{had, is_served});
+  if (Entry* entry = deliveries_.handled(node, event, handling)) settle_if_done(*entry);
 }
 
 void Ledger::had_effect(NodeId service, const Origin& origin, IdempotencyKey key, bool is_promised_once) {
-  DataAccount& account = book_.accounts[book_.topology.index_of(service)];
   if (has_sagas_) sagas_.had_effect(origin.operation);
   if (book_.topology.has_hops()) tracer_.arrived(service, origin);
-  account.effects_once += is_promised_once ? 1 : 0;
-  if (!effects_.is_duplicate(service, origin, key)) {
-    tracer_.had_effect(service, origin);
-    return took_effect(service, origin, key);
-  }
-  account.add_duplicate(world_.now(), world_.current_event());
-  if (!is_promised_once) return;
-  if (!account.repeated)
-    account.repeated =
-        DataIncident{.place = account.group,
-                     .operation = origin.operation,
-                     .time = world_.now(),
-                     .record = world_.current_event(),
-                     .text = fmt::format("the effect of operation {}, applied again by {} at {}", origin.operation,
-                                         world_.node_name(service), kTurnClock.text(world_.now())),
-                     .setting = fmt::format("{} does not recognise a request after a restart, after idempotency_ttl or "
-                                            "at another instance (idempotent: true)",
-                                            account.group),
-                     .blamed = account.group,
-                     .blamed_setting = "idempotent: true",
-                     .risk = "recognises a retry only at the same instance, and only for a while"};
-  if (++account.repeated->count > 1 || !meets_needs(*book_.topology.of(service).group, "durable_idempotency")) return;
-  account.repeated->blame(account.group, "recognises a retry only by its key, and only within idempotency_ttl");
-  account.repeated->blamed_setting = {};
+  if (!side_effects_.add(service, origin, key, is_promised_once)) return;
+  tracer_.had_effect(service, origin);
+  took_effect(service, origin, key);
 }
 
 bool Ledger::is_owed(const Origin& origin) {

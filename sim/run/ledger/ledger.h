@@ -4,13 +4,14 @@
 #pragma once
 
 #include "engine/world.h"
-#include "parts/metrics/duplicate_effects.h"
 #include "run/ledger/background.h"
 #include "run/ledger/book.h"
+#include "run/ledger/deliveries.h"
 #include "run/ledger/half_done.h"
 #include "run/ledger/loops.h"
 #include "run/ledger/refusals.h"
 #include "run/ledger/sagas.h"
+#include "run/ledger/side_effects.h"
 #include "run/ledger/tracer.h"
 
 namespace orrery::ledger {
@@ -52,13 +53,13 @@ class Ledger final : public Sink, private Witness, private Journal {
   void forwarded(NodeId consumer, const StoredEvent& event, IdempotencyKey effect) override {
     loops_.forwarded(event, effect, tracer_.act(consumer));
   }
-  void subscribed(NodeId reader, std::int32_t partition) override;
-  void subscription_saved(NodeId reader, bool is_saved) override;
+  void subscribed(NodeId reader, std::int32_t partition) override { deliveries_.subscribed(reader, partition); }
+  void subscription_saved(NodeId reader, bool is_saved) override { deliveries_.subscription_saved(reader, is_saved); }
   void handled(NodeId node, const StoredEvent& event, Handling handling) override;
   bool is_owed(const Origin& origin) override;
   void refused(NodeId reader, const StoredEvent& event) override { tracer_.refused(reader, event); }
   void declined(NodeId /*client*/) override { refusals_.declined(); }
-  void rebuilds(NodeId view, bool is_done) override;
+  void rebuilds(NodeId view, bool is_done) override { deliveries_.rebuilds(view, is_done); }
   void had_effect(NodeId service, const Origin& origin, IdempotencyKey key, bool is_promised_once) override;
   void saga_began(NodeId node, IdempotencyKey saga, const Origin& cause) override {
     tracer_.hindered(cause, {book_.topology.index_of(node), Anomaly::not_isolated});
@@ -84,24 +85,12 @@ class Ledger final : public Sink, private Witness, private Journal {
     if (Entry* entry = book_.find(background_.ended(id))) settle_if_done(*entry);
   }
 
-  void require_write(const Origin& origin, const GroupSpec& server);
+  // The server has confirmed the operation, so its store must apply it.
+  void require_write(const Origin& origin, const GroupSpec& server, Name operation);
   void open(const Record& invoked);
   void close(const Record& outcome);
   void acknowledge(Entry& entry, RecordId record);
   void took_effect(NodeId node, const Origin& origin, IdempotencyKey key, std::optional<Application> place = {});
-  void begin_rereading(NodeId view, bool is_served);
-  // Finds or adds the entry's obligation to the reader.
-  Obligation& owe(Entry& entry, NodeId reader);
-  // The same for an event that the reader can now get.
-  Obligation& owe_event(Entry& entry, NodeId reader, std::int64_t id);
-  void owe_published(Entry& entry, NodeId producer, const Readers& readers, std::int64_t id);
-  // Whether the reader has now handled as many events of the operation as it is owed.
-  bool completes(Entry& entry, NodeId reader, std::int64_t id) const;
-  // Remembers the event, which is one of several of its operation.
-  bool was_processed(NodeId reader, const StoredEvent& event);
-  // `node`, an instance of the reader, has handled the last event of the obligation.
-  void discharge(Entry& entry, Obligation& obligation, NodeId node, NodeId reader, Handling handling);
-  void add_backlog(NodeId reader, std::int64_t events);
   // Of an acknowledged entry: counts its applications, once for each store.
   void count_applications(Entry& entry);
   void settle_if_done(Entry& entry);
@@ -110,15 +99,14 @@ class Ledger final : public Sink, private Witness, private Journal {
   const RunInfo* info_ = nullptr;
   Book book_;
   Tracer tracer_{book_, world_};
-  DuplicateEffects effects_;
-  PackedMap<1> processed_;  // only of readers whose entries cannot tell their events apart
+  Deliveries deliveries_{book_, tracer_, world_};
+  SideEffects side_effects_;
   Sagas sagas_;
   HalfDone half_done_{book_};
   Background background_{book_, tracer_};
   Loops loops_{book_};
   Refusals refusals_;
   bool has_sagas_ = false;
-  Instant last_fault_ = Instant::start();  // when one began or ended
 };
 
 }  // namespace orrery::ledger

@@ -51,6 +51,10 @@ Topology::Topology(const SystemGraph& system)
   for (Account& account : accounts_) {
     const GroupSpec& group = *account.group;
     if (is_store(group)) account.readers = find_readers(group, {});
+    if (group.kind->has_operations)
+      for (const Reach& reach : group.reach)
+        if (store_of(*reach.group) != nullptr && std::ranges::count(account.required, store_of(*reach.group)) == 0)
+          accounts_[index_of(*reach.group)].is_optional_store = true;
     if (const GroupSpec* used = group.linked(LinkType::uses); used != nullptr && is_store(group))
       accounts_[index_of(*used)].is_used_by_store = true;
     if (const GroupSpec* broker = group.linked(LinkType::dead_letters))

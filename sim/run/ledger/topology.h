@@ -43,6 +43,9 @@ class Topology {
     bool gets_set_values = false;   // from a step with a `value`
     bool is_used_by_store = false;  // of a directory or coordinator
 
+    // Of a store, or of a server that has one: some client reaches it, but does not have it as `required`.
+    bool is_optional_store = false;
+
     bool gets_dead_letters = false;  // of a broker
 
     // Of a consumer.

@@ -2,8 +2,12 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
+#include "base/text/quoted.h"
 #include "patterns/registry.h"
 #include "scenario/checks/group_checks.h"
+#include "scenario/diagnostics.h"
 
 namespace orrery {
 
@@ -29,6 +33,22 @@ std::vector<std::string> invariant_names(const SystemGraph& system, const GroupS
   }
   if (scope == nullptr) add(kNoDamage);
   return names;
+}
+
+std::optional<ScopeError> scope_error(const SystemGraph& system, std::string_view invariant, const Selector& scope) {
+  std::vector<std::string_view> checked;
+  for (const GroupSpec& group : system.groups())
+    if (std::ranges::count(invariant_names(system, &group), invariant) > 0) checked.push_back(group.name);
+  const auto is_checked = [&](const Selector* term) {
+    Selector whole;
+    whole.group = term->group;
+    whole.more = term->more;
+    return term->text() == whole.text() && std::ranges::count(checked, term->group) > 0;
+  };
+  if (std::ranges::all_of(scope.terms(), is_checked)) return std::nullopt;
+  return ScopeError{fmt::format("the invariant {} cannot be limited to {}", invariant, in_quotes(scope.text())),
+                    checked.empty() ? "it applies only to the whole run"
+                                    : fmt::format("name whole groups at which it is checked: {}", one_of(checked))};
 }
 
 }  // namespace orrery

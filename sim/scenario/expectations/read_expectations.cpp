@@ -1,7 +1,6 @@
 #include "scenario/expectations/read_expectations.h"
 
 #include <algorithm>
-#include <functional>
 
 #include <fmt/format.h>
 
@@ -9,7 +8,6 @@
 #include "base/core/statistic.h"
 #include "base/core/value_text.h"
 #include "base/text/quoted.h"
-#include "engine/faults/fault_times.h"
 #include "parts/deployment/deployment_events.h"
 #include "parts/kit/metric.h"
 #include "parts/metrics/data_report.h"
@@ -18,84 +16,18 @@
 #include "patterns/registry.h"
 #include "scenario/checks/invariant_names.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/expectations/bound_reader.h"
 #include "scenario/expectations/condition_words.h"
+#include "scenario/expectations/measured_link.h"
 #include "scenario/expectations/measured_operation.h"
 #include "scenario/expectations/multiple.h"
 #include "scenario/expectations/warm_up.h"
+#include "scenario/expectations/window_reader.h"
 #include "scenario/language/everyday_names.h"
 #include "scenario/language/stored_settings.h"
 
 namespace orrery {
 namespace {
-
-constexpr std::string_view kBounds[] = {"at_least", "at_most", "is"};
-
-// Reads one bound in its unit, for the sake of its errors; the order of two bounds is that of the figures.
-using ReadBound = std::function<tl::expected<double, ValueError>(std::string_view)>;
-
-double as_figure(Duration duration) { return static_cast<double>(duration.nanoseconds()); }
-
-tl::expected<double, ValueError> read_amount(std::string_view text) {
-  return read_number(text).and_then([&](double amount) -> tl::expected<double, ValueError> {
-    if (amount < 0) return tl::unexpected(unexpected("a non-negative number", text));
-    return amount;
-  });
-}
-
-ReadBound bound_of(MetricUnit unit) {
-  switch (unit) {
-    case MetricUnit::count:
-    case MetricUnit::ratio: return read_amount;
-    case MetricUnit::duration: return [](std::string_view text) { return read_duration(text).map(as_figure); };
-    case MetricUnit::memory:
-      return [](std::string_view text) { return read_memory(text).map([](Bytes size) { return double(size); }); };
-    case MetricUnit::bytes:
-      return [](std::string_view text) { return read_size(text).map([](Bytes size) { return double(size); }); };
-    case MetricUnit::percent: return read_percent;
-    case MetricUnit::rate: return read_rate;
-  }
-  return read_number;
-}
-
-tl::expected<double, ValueError> read_count(std::string_view text) {
-  return read_integer(text).map([](std::int64_t count) { return double(count); });
-}
-
-// As LinkLoads::name, without the links of a platform file. A limit between two groups has a link for each pair of
-// nodes, so only the nodes that occur in `wanted` are paired.
-std::vector<std::string> link_names(const Scenario& scenario, std::string_view wanted) {
-  std::vector<std::string> names;
-  const auto add = [&](const std::string& from, const std::string& to, bool both_ways = true) {
-    names.push_back(from + " -> " + to);
-    if (both_ways) names.push_back(to + " -> " + from);
-  };
-  const auto nodes_in = [&](const Selector& side) {
-    std::vector<std::string> nodes;
-    for (const Selector* term : side.terms())
-      for (const Scenario::Placement& one : scenario.placements)
-        if (wanted.find(one.node) != wanted.npos && term->can_mean(one.node, one.group)) nodes.push_back(one.node);
-    return nodes;
-  };
-  const auto add_limit = [&](const LinkSelector& link) {
-    LinkCondition limit;
-    limit.bandwidth = 1;
-    if (link.has_whole_zone()) {
-      names.push_back(link.directed(limit, false).shared_link);
-      if (link.both_ways) names.push_back(link.directed(limit, true).shared_link);
-      return;
-    }
-    for (const std::string& from : nodes_in(link.from))
-      for (const std::string& to : nodes_in(link.to))
-        if (from != to) add(from, to, link.both_ways);
-  };
-  for (const StandingCondition& standing : scenario.conditions)
-    if (standing.condition.bandwidth) add_limit(standing.link);
-  for (const Fault& fault : scenario.faults)
-    if (fault.verb->name == Name("bandwidth")) add_limit(std::get<LinkSelector>(fault.target));
-  for (const ZoneLinkSpec& link : scenario.platform.links) add(link.from, link.to);
-  for (const HostSpec& host : scenario.platform.hosts) add(host.name, host.zone);
-  return names;
-}
 
 class ExpectationReader {
  public:
@@ -121,11 +53,11 @@ class ExpectationReader {
     if (fields_.has("metric")) read_metric();
     if (fields_.has("event")) read_event();
     if (fields_.has("state")) read_state();
-    if (out_.kind != ExpectationKind::metric) refuse("anything but a latency", {"for"});
+    if (out_.kind != ExpectationKind::metric) draft_.refuse("anything but a latency", {"for"});
     out_.goal = fields_.value<bool>("goal");
-    if (!out_.than.empty()) refuse("a comparison of variants", {"goal"});
-    if (out_.kind == ExpectationKind::invariants) refuse("'invariants'", {"goal"});
-    if (has_times_) warn_if_late();
+    if (!out_.than.empty()) draft_.refuse("a comparison of variants", {"goal"});
+    if (out_.kind == ExpectationKind::invariants) draft_.refuse("'invariants'", {"goal"});
+    window_.warn_if_late();
     if (load_.reporter.error_count() != errors_before) return std::nullopt;
     return std::move(out_);
   }
@@ -134,7 +66,7 @@ class ExpectationReader {
     const std::size_t errors_before = load_.reporter.error_count();
     out_.variant = fields_.value<std::string>("variant").value_or("");
     read_measured();
-    if (has_times_) warn_if_late();
+    window_.warn_if_late();
     if (load_.reporter.error_count() != errors_before) return std::nullopt;
     return std::move(out_);
   }
@@ -147,12 +79,12 @@ class ExpectationReader {
 
   void read_invariants() {
     read_subject(ExpectationKind::invariants, "invariants");
-    refuse("'invariants'", {"during", "after", "within", "stat", "at_least", "at_most"});
+    draft_.refuse("'invariants'", {"during", "after", "within", "stat", "at_least", "at_most"});
     if (out_.subject == "all")
-      refuse("'invariants: all'", {"of"});
+      draft_.refuse("'invariants: all'", {"of"});
     else
       read_of(SelectorUse::nodes);
-    read_bounds([](std::string_view value) -> tl::expected<double, ValueError> {
+    bounds_.read_bounds([](std::string_view value) -> tl::expected<double, ValueError> {
       if (value == kViolated) return 0.0;
       return tl::unexpected(unexpected(in_quotes(kViolated), value));
     });
@@ -167,35 +99,18 @@ class ExpectationReader {
           fmt::format("this system has no invariant {}; expected {}", in_quotes(out_.subject), one_of(known)),
           did_you_mean(out_.subject, known));
     else if (out_.of && expected_of_.sound != nullptr)
-      check_scope(system_of(expected_of_.sound->groups.front().values));
-  }
-  void check_scope(const SystemGraph& system) {
-    std::vector<std::string_view> checked;
-    for (const GroupSpec& group : system.groups())
-      if (std::ranges::count(invariant_names(system, &group), out_.subject) > 0) checked.push_back(group.name);
-    const auto is_checked = [&](const Selector* term) {
-      Selector whole;
-      whole.group = term->group;
-      whole.more = term->more;
-      return term->text() == whole.text() && std::ranges::count(checked, term->group) > 0;
-    };
-    if (std::ranges::all_of(out_.of->terms(), is_checked)) return;
-    load_.reporter.error(
-        subject_place("of"),
-        fmt::format("the invariant {} cannot be limited to {}", out_.subject, in_quotes(out_.of->text())),
-        checked.empty() ? "it applies only to the whole run"
-                        : fmt::format("name whole groups at which it is checked: {}", one_of(checked)));
+      if (const auto error = scope_error(system_of(expected_of_.sound->groups.front().values), out_.subject, *out_.of))
+        load_.reporter.error(subject_place("of"), error->text, error->hint);
   }
 
   void read_metric() {
-    refuse("'metric'", {"after", "within"});
+    draft_.refuse("'metric'", {"after", "within"});
     const Metric* metric = read_measured();
     if (metric == nullptr) return;
     out_.is_for_successes = fields_.value<std::string>("for").has_value();
-    if (!metric->omits_failures) refuse(fmt::format("'{}', which leaves out no failed request", metric->name), {"for"});
-    out_.than = read_than();
-    read_bounds(out_.than.empty() ? bound_of(metric->unit) : ReadBound(read_factor));
-    require_bound(fmt::format("the metric '{}'", metric->name));
+    if (!metric->omits_failures) draft_.refuse(fmt::format("'{}', which leaves out no failed request", metric->name), {"for"});
+    bounds_.read_metric_bounds(metric->unit);
+    bounds_.require_bound(fmt::format("the metric '{}'", metric->name));
   }
   // What is measured, of whom and when; nullptr where there is no such metric.
   const Metric* read_measured() {
@@ -206,7 +121,7 @@ class ExpectationReader {
       read_link();
     else if (metric == nullptr || !read_operation(*metric))
       read_of(SelectorUse::nodes);
-    read_during();
+    window_.read_during();
     const bool is_delay =
         metric != nullptr ? &family_of(*metric) == &event_delay_metrics : out_.subject.starts_with(kDelayPrefix);
     if (is_delay && !check_delayed_event()) return nullptr;
@@ -222,7 +137,7 @@ class ExpectationReader {
     out_.statistic = fields_.value<std::string>("stat").value_or("");
     check_statistic(load_.reporter, item_, *metric, is_in_words_);
     if (!is_of_links) check_source(*metric);
-    check_window(*metric);
+    window_.check_window(*metric);
     if (!out_.during) out_.warm_up = warm_up_of(*metric, expected_of_.warm_up);
     return metric;
   }
@@ -267,10 +182,10 @@ class ExpectationReader {
 
   void read_event() {
     read_subject(ExpectationKind::event, "event");
-    refuse("'event'", {"stat"});
+    draft_.refuse("'event'", {"stat"});
     read_of(SelectorUse::expectation);
-    read_when();
-    read_bounds(read_count);
+    window_.read_when();
+    bounds_.read_bounds(read_count);
     std::vector<std::string_view> known;
     for (const NodeKind* kind : kinds_meant())
       for (const DomainEvent& event : kind->events) known.push_back(event.text());
@@ -283,9 +198,9 @@ class ExpectationReader {
 
   void read_state() {
     read_subject(ExpectationKind::state, "state");
-    refuse("'state'", {"stat", "after", "within"});
+    draft_.refuse("'state'", {"stat", "after", "within"});
     read_of(SelectorUse::expectation);
-    read_during();
+    window_.read_during();
     std::vector<std::string_view> known;
     for (const NodeKind* kind : kinds_meant())
       for (const Field& field : kind->fields) known.push_back(field.name.text());
@@ -298,8 +213,8 @@ class ExpectationReader {
           read_state_bounds(field);
           return;
         }
-    read_bounds(nullptr);
-    require_bound(fmt::format("the state '{}'", out_.subject));
+    bounds_.read_bounds(nullptr);
+    bounds_.require_bound(fmt::format("the state '{}'", out_.subject));
   }
 
   // A name is compared, never ordered.
@@ -307,15 +222,15 @@ class ExpectationReader {
     const bool is_ordered =
         field.type == ValueType::integer || field.type == ValueType::duration || field.type == ValueType::instant;
     if (!is_ordered)
-      refuse(fmt::format("the field '{}', which has no order", field.name.text()), {"at_least", "at_most"});
-    read_bounds([&](std::string_view text) { return read_state_value(field, text); });
-    require_bound(fmt::format("the state '{}'", out_.subject));
+      draft_.refuse(fmt::format("the field '{}', which has no order", field.name.text()), {"at_least", "at_most"});
+    bounds_.read_bounds([&](std::string_view text) { return read_state_value(field, text); });
+    bounds_.require_bound(fmt::format("the state '{}'", out_.subject));
   }
   tl::expected<double, ValueError> read_state_value(const Field& field, std::string_view text) {
     switch (field.type) {
       case ValueType::integer: return read_count(text);
       case ValueType::duration:
-      case ValueType::instant: return read_duration(text).map(as_figure);
+      case ValueType::instant: return bound_of(MetricUnit::duration)(text);
       case ValueType::boolean: return read_boolean(text).map([](bool) { return 0.0; });
       case ValueType::node: return read_node(text);
       case ValueType::name: break;
@@ -384,164 +299,6 @@ class ExpectationReader {
     else if (std::ranges::count(known, *name) == 0)
       out_.unchecked_link = of->place;
   }
-  void read_during() {
-    const YamlNode* during = fields_.node("during");
-    if (during == nullptr) return;
-    out_.during = references_.window(*during);
-    if (!out_.during) return;
-    check_instant_of(out_.during->begin, during->place);
-    check_instant_of(out_.during->end, during->place);
-  }
-  void check_instant_of(const InstantExpression& instant, Place place) {
-    if (expected_of_.faults == nullptr) return;
-    const auto wrong = check_instant(instant, *expected_of_.faults);
-    if (!wrong) return;
-    load_.reporter.error(place, *wrong);
-    has_times_ = false;
-  }
-  void read_when() {
-    read_during();
-    if (fields_.has("during")) {
-      refuse("'during'", {"after", "within"});
-      return;
-    }
-    for (const auto& [one, other] : {std::pair{"after", "within"}, std::pair{"within", "after"}})
-      if (fields_.has(one) && !fields_.has(other))
-        load_.reporter.error(fields_.place_of(one), fmt::format("'{}' requires '{}'", one, other));
-    if (const YamlNode* after = fields_.node("after")) {
-      out_.after = references_.instant(*after);
-      if (out_.after) check_instant_of(*out_.after, after->place);
-    }
-    out_.within = fields_.value<Duration>("within");
-  }
-
-  void check_window(const Metric& metric) {
-    if (!metric.is_final || !out_.during) return;
-    load_.reporter.error(fields_.place_of("during"),
-                         fmt::format("'during' cannot be used with '{}', which describes the end of the run", metric.name),
-                         "remove 'during'");
-  }
-  // What is allowed but hardly meant.
-  void warn_if_late() {
-    const InstantExpression* begin = out_.during ? &out_.during->begin : out_.after ? &*out_.after : nullptr;
-    if (begin == nullptr || !can_be_told(*begin)) return;
-    const std::vector<Fault> faults = expected_of_.faults != nullptr ? *expected_of_.faults : std::vector<Fault>();
-    const Instant run_end = Instant::at(expected_of_.run_for);
-    const std::string run_for = duration_text(expected_of_.run_for);
-    if (earliest(*begin, faults) >= run_end) {
-      load_.reporter.warning(fields_.place(),
-                             fmt::format("{} refers to a time after the end of the run ({})", fields_.what(), run_for));
-      return;
-    }
-    const InstantExpression& last = out_.during ? out_.during->end : *begin;
-    if (!can_be_told(last)) return;
-    const Duration within = out_.during ? Duration() : out_.within.value_or(Duration());
-    const Instant end = latest(last, faults);
-    if (end > run_end || within > run_end - end)
-      load_.reporter.warning(fields_.place(),
-                             fmt::format("{} may stay undecided: its window extends past the end of the run ({})",
-                                         fields_.what(), run_for));
-  }
-  // Where a fault is wrong, only what counts from the start of the run.
-  bool can_be_told(const InstantExpression& instant) const {
-    return expected_of_.faults != nullptr || instant.fault.empty();
-  }
-
-  // The other variant, where the bounds are multiples of its figure. Both variants read such an expectation; what is
-  // wrong with its bounds is said in its own.
-  std::string read_than() {
-    std::string than;
-    const YamlNode* no_multiple = nullptr;
-    for (const std::string_view key : {"at_least", "at_most"}) {
-      const YamlNode* node = fields_.node(key);
-      if (node == nullptr) continue;
-      const auto multiple = node->is_text() ? read_multiple(node->text) : std::nullopt;
-      if (!multiple) {
-        no_multiple = node;
-        continue;
-      }
-      const auto& known = expected_of_.variants;
-      const bool is_known = std::find(known.begin(), known.end(), multiple->variant) != known.end();
-      std::string objection = objection_to_multiple(multiple->variant, out_.variant, known);
-      if (objection.empty() && !than.empty() && than != multiple->variant)
-        objection = "both bounds must refer to the same variant";
-      if (!objection.empty() && !is_other_side())
-        load_.reporter.error(node->place, fmt::format("{}: {}", key, objection),
-                             is_known ? std::string() : did_you_mean(multiple->variant, {known.begin(), known.end()}));
-      than = multiple->variant;
-    }
-    if (!than.empty() && no_multiple != nullptr && !is_other_side())
-      load_.reporter.error(
-          no_multiple->place,
-          fmt::format("the other bound is a multiple of variant {}, so this bound must be one too", in_quotes(than)));
-    if (!than.empty()) refuse("a multiple of another variant's value", {"is"});
-    return than;
-  }
-  bool is_other_side() const { return !out_.variant.empty() && out_.variant != expected_of_.variant; }
-  static tl::expected<double, ValueError> read_factor(std::string_view text) {
-    const auto multiple = read_multiple(text);
-    return read_number(multiple ? multiple->factor : text);
-  }
-
-  // nullptr: in a unit that is not known.
-  void read_bounds(const ReadBound& read) {
-    std::optional<double> least, most;
-    for (const std::string_view key : kBounds) {
-      const YamlNode* node = fields_.node(key);
-      if (node == nullptr && key == "is" && fields_.place_of("is") != fields_.place()) read_none(read);
-      if (node == nullptr) continue;
-      const auto text = read_scalar(load_, *node, "a value");
-      if (!text) continue;
-      const auto multiple = out_.than.empty() ? std::nullopt : read_multiple(*text);
-      (key == "at_least"  ? out_.at_least
-       : key == "at_most" ? out_.at_most
-                          : out_.is) = multiple ? std::string(multiple->factor) : *text;
-      // A figure beside a multiple has its error already.
-      if (!read || (!out_.than.empty() && !multiple)) continue;
-      const auto figure = read(*text);
-      if (!figure && !is_other_side())
-        load_.reporter.error(
-            node->place,
-            fmt::format(
-                "{}{}", is_in_words_ ? "" : fmt::format("{}: ", key),
-                out_.than.empty() && read_multiple(*text)
-                    ? "a multiple of another variant's value is allowed only in 'at_least' and 'at_most' of a metric"
-                    : figure.error().text));
-      if (figure && key == "at_least") least = *figure;
-      if (figure && key == "at_most") most = *figure;
-    }
-    if (least && most && *least > *most)
-      load_.reporter.error(fields_.place_of("at_most"),
-                           fmt::format("{} ({}) is greater than {} ({})", is_in_words_ ? "the lower bound" : "at_least",
-                                       *out_.at_least, is_in_words_ ? "the upper bound" : "at_most", *out_.at_most));
-    if (out_.is && (out_.at_least || out_.at_most))
-      load_.reporter.error(fields_.place_of("is"), "'is' cannot be combined with at_least or at_most");
-  }
-  // `is: none`: of a field that names a node, or has that word, a value; of what is counted or measured 0.
-  void read_none(const ReadBound& read) {
-    for (const char* text : {"none", "0", "0s", "0B", "0%", "0/s"}) {
-      if (read && !read(text)) continue;
-      out_.is = text;
-      return;
-    }
-    load_.reporter.error(fields_.place_of("is"), "is: " + read("none").error().text);
-  }
-  void require_bound(const std::string& what) {
-    if (fields_.has_unknown_keys()) return;
-    if (!out_.at_least && !out_.at_most && !out_.is)
-      load_.reporter.error(fields_.place(),
-                           fmt::format("this expectation of {} lacks a bound: at_least, at_most or is", what));
-  }
-
-  void refuse(std::string_view beside, const std::vector<std::string_view>& keys) {
-    for (const std::string_view key : keys) {
-      if (!fields_.has(key)) continue;
-      const bool is_window = beside == "'metric'" && (key == "after" || key == "within");
-      load_.reporter.error(fields_.place_of(key), fmt::format("'{}' cannot be used with {}", key, beside),
-                           is_window ? "a metric is measured over a window, such as during: 30s..35s" : "");
-    }
-  }
-
   void check_subject(std::string_view what, const std::vector<std::string_view>& known) {
     if (kinds_meant().empty() || std::find(known.begin(), known.end(), out_.subject) != known.end()) return;
     load_.reporter.error(subject_place(what == "field" ? "state" : "event"),
@@ -569,8 +326,10 @@ class ExpectationReader {
   const References& references_;
   const Fields fields_;
   bool of_is_wrong_ = false;
-  bool has_times_ = true;
   Expectation out_;
+  const ExpectationDraft draft_{load_, expected_of_, fields_, is_in_words_, out_};
+  WindowReader window_{draft_};
+  BoundReader bounds_{draft_};
 };
 
 }  // namespace

@@ -311,7 +311,7 @@ constexpr Key kPublished[] = {
 
 constexpr Key kTarget[] = {
     value("metric", text, "", "", "Metric whose mean over the seeds must be within the bounds"),
-    value("invariants", text, "", "", "Invariant that no run may violate, or all; it takes no other key"),
+    value("invariants", text, "", "", "Invariant that no run may violate, or all; `of` limits one invariant to some groups"),
     value("of", text, "", "", "Nodes or link to measure; by default all"),
     value("during", text, "", "", "Time window to measure; by default the run after `warm_up`"),
     value("stat", statistic, "", "", "Statistic of a metric with many samples, such as p99"),

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "parts/metrics/load_metrics.h"
+#include "parts/pubsub/subscription_metrics.h"
 #include "patterns/registry.h"
 #include "run/bottleneck.h"
 #include "run/checks.h"
@@ -19,6 +20,7 @@
 #include "study/experiment/allowance.h"
 #include "study/experiment/analysis/drift.h"
 #include "study/experiment/analysis/invariant_runs.h"
+#include "study/experiment/scoped_invariants.h"
 
 namespace orrery::experiment {
 
@@ -99,7 +101,9 @@ tl::expected<RunResult, std::string> run_judged(const Experiment& experiment, co
   if (!allowance_text(experiment).empty())
     if (const auto plan = plan_faults(scenario, request.seed))
       request.sinks.push_back(&allowance.emplace(experiment, scenario, plan->times).sink());
-  auto result = run_scenario(scenario, request);
+  auto result = scoped_invariants(experiment).empty()
+                    ? run_scenario(scenario, request)
+                    : run_scenario(with_scoped_invariants(scenario, experiment), request);
   if (result && allowance) allowance->apply(*result);
   return result;
 }
@@ -141,7 +145,8 @@ tl::expected<RunResult, std::string> run_measured(const Scenario& scenario, cons
   LinkWatch links(scenario.warm_up);
   request.sinks.insert(request.sinks.end(), {&metrics, &links});
   request.keeps_ledger = std::ranges::any_of(queries.queries(), [](const MetricQuery& query) {
-    return &family_of(*query.metric) == &data_metrics || &family_of(*query.metric) == &load_metrics;
+    return &family_of(*query.metric) == &data_metrics || &family_of(*query.metric) == &load_metrics ||
+           query.metric->name == kLostMessagesMetric;
   });
   auto result = run_scenario(scenario, request);
   if (!result) return result;
@@ -149,6 +154,38 @@ tl::expected<RunResult, std::string> run_measured(const Scenario& scenario, cons
   queries.report(*result, metrics, 0);
   result->load = load_finding(scenario, metrics, queries.queries().size(), links);
   return result;
+}
+
+void add_result(Trial& trial, const Experiment& experiment, const RunResult& result) {
+  trial.outcome = outcome_of(verdict_of(result));
+  trial.why = failure_reason(result);
+  add_harm_names(trial, experiment, result);
+  trial.fingerprint = result.fingerprint;
+  trial.records = result.records;
+  const auto diagnose = [&](std::string_view kind, const std::string& subject, double value) {
+    if (value > 0) trial.diagnoses.push_back({std::string(kind), subject, value});
+  };
+  for (const std::string& text : result.unmodelled) diagnose(Diagnosis::kUnmodelled, text, 1);
+  for (const HarmCount& harm : harms_of(result)) diagnose(harm.kind, harm.subject, harm.amount);
+  diagnose(Diagnosis::kUtilisation, result.load.busiest, result.load.utilisation);
+  if (result.load.is_of_cpu) diagnose(Diagnosis::kCpuUtilisation, result.load.busiest, result.load.utilisation);
+  diagnose(Diagnosis::kLinkUtilisation, result.load.link, result.load.link_utilisation);
+  for (const auto& [group, rate] : result.load.growing) diagnose(Diagnosis::kQueueGrowth, group, rate);
+  auto told = result.told.begin();
+  for (const Measure& measure : experiment.measures) {
+    if (trial.figures.size() < experiment.scalar_measures())
+      diagnose(Diagnosis::kLeftOut, measure.text, told->left_out);
+    for (const bool counts_failures : {false, true}) add_range(trial, measure, *told, counts_failures);
+    if (measure.has_histogram())
+      trial.histograms[trial.figures.size()] =
+          told->figure && !result.program_failure ? told->buckets : std::vector<HistogramBucket>();
+    std::optional<double> figure = (told++)->figure;
+    if (result.program_failure) figure.reset();  // it would describe only the beginning of the run
+    if (measure.is_quotient) figure = quotient(figure, (told++)->figure);
+    trial.figures.push_back(figure);
+  }
+  add_drift(trial, experiment, result);
+  if (experiment.is_judged) add_invariant_states(trial, result);
 }
 
 }  // namespace
@@ -198,35 +235,13 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
     trial.why = abort_reason(result.error().text);
     return trial;
   }
-  trial.outcome = outcome_of(verdict_of(*result));
-  trial.why = failure_reason(*result);
-  add_harm_names(trial, experiment, *result);
-  trial.fingerprint = result->fingerprint;
-  trial.records = result->records;
-  const auto diagnose = [&](std::string_view kind, const std::string& subject, double value) {
-    if (value > 0) trial.diagnoses.push_back({std::string(kind), subject, value});
-  };
-  for (const std::string& text : result->unmodelled) diagnose(Diagnosis::kUnmodelled, text, 1);
-  for (const HarmCount& harm : harms_of(*result)) diagnose(harm.kind, harm.subject, harm.amount);
-  diagnose(Diagnosis::kUtilisation, result->load.busiest, result->load.utilisation);
-  if (result->load.is_of_cpu) diagnose(Diagnosis::kCpuUtilisation, result->load.busiest, result->load.utilisation);
-  diagnose(Diagnosis::kLinkUtilisation, result->load.link, result->load.link_utilisation);
-  for (const auto& [group, rate] : result->load.growing) diagnose(Diagnosis::kQueueGrowth, group, rate);
-  auto told = result->told.begin();
-  for (const Measure& measure : experiment.measures) {
-    if (trial.figures.size() < experiment.scalar_measures())
-      diagnose(Diagnosis::kLeftOut, measure.text, told->left_out);
-    for (const bool counts_failures : {false, true}) add_range(trial, measure, *told, counts_failures);
-    if (measure.has_histogram())
-      trial.histograms[trial.figures.size()] =
-          told->figure && !result->program_failure ? told->buckets : std::vector<HistogramBucket>();
-    std::optional<double> figure = (told++)->figure;
-    if (result->program_failure) figure.reset();  // it would describe only the beginning of the run
-    if (measure.is_quotient) figure = quotient(figure, (told++)->figure);
-    trial.figures.push_back(figure);
+  if (!experiment.is_judged || scoped_invariants(experiment).empty()) {
+    add_result(trial, experiment, *result);
+  } else {
+    RunResult own = *result;
+    trial.diagnoses = take_scoped_states(own, experiment);
+    add_result(trial, experiment, own);
   }
-  add_drift(trial, experiment, *result);
-  if (experiment.is_judged) add_invariant_states(trial, *result);
   return trial;
 }
 

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "patterns/strangler_fig/route.h"
-#include "patterns/strangler_fig/strangler_events.h"
 #include "view/patterns/call_cards.h"
+#include "view/patterns/strangler_fig/route_history.h"
 #include "view/request_trace.h"
 
 namespace orrery::scene {
@@ -26,9 +26,18 @@ std::string role_of(const GroupSpec& group, const GroupSpec* next) {
 
 class RequestPath final : public Contributor {
  public:
-  explicit RequestPath(const RunInput& input) : input_(input) {}
+  explicit RequestPath(const RunInput& input) : input_(input) {
+    for (const GroupSpec& group : input.system.groups())
+      if (splits_traffic(group)) facades_.emplace_back(input.file, facades_.size(), view::RouteHistory::Detail::steps);
+  }
 
-  void refresh() override { traced_.reset(); }
+  void refresh() override {
+    constexpr std::size_t kBatch = 16'384;
+    traced_.reset();
+    for (view::RouteHistory& facade : facades_)
+      while (facade.readOn(kBatch)) {
+      }
+  }
 
   void add(const run_file::Frame& frame, Content& content) override {
     for (const GroupSpec& group : input_.system.groups()) {
@@ -100,15 +109,11 @@ class RequestPath final : public Contributor {
   // When a facade last sent all users of a route to one side. A canary leaves both paths in use.
   Instant latest_rerouting(const run_file::Frame& frame) const {
     Instant latest = Instant::start();
-    for (const GroupSpec& group : input_.system.groups()) {
-      if (!splits_traffic(group)) continue;
-      for (const NodeId node : group.nodes)
-        for (const run_file::Event& change : input_.file.latest_of(RecordKind::event, strangler::kRouteSet.id(), node,
-                                                                   frame.event, group.values.calls().size()))
-          if (const auto route = strangler::kRouteSet.of(change.record);
-              route.share == 0 || route.share == strangler::kAll)
-            latest = std::max(latest, change.record.time);
-    }
+    for (const view::RouteHistory& facade : facades_)
+      for (const view::RouteLane& lane : facade.lanes())
+        if (const view::RoutePiece& piece = lane.piecesUntil(frame.event).back();
+            piece.step.share == 0 || piece.step.share == strangler::kAll)
+          latest = std::max(latest, piece.from);
     return latest;
   }
 
@@ -139,6 +144,7 @@ class RequestPath final : public Contributor {
   bool is_hidden(const GroupSpec& group) const { return std::ranges::count(input_.scenario.show.hide, group.name) > 0; }
 
   const RunInput input_;
+  std::vector<view::RouteHistory> facades_;
   std::optional<Instant> traced_;
   view::RequestTrace trace_;
 };

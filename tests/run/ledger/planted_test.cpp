@@ -99,6 +99,25 @@ TEST_CASE("the ledger catches a store that acknowledges what it has not made dur
   CHECK(broken<OmitsAWrite>("db", kInserts) == Names{"no-lost-writes"});
 }
 
+// The client's path does not show which store gets a write.
+constexpr std::string_view kTwoSides = R"(
+orrery: 2
+title: Two sides
+run_for: 2s
+system:
+  user: { kind: client, arrivals: constant rate=50/s, keys: increasing, mix: { put: 100% }, calls: { front: { timeout: 1s } } }
+  front: { kind: facade, calls: { old: { timeout: 1s }, new: { timeout: 1s } } }
+  old: { kind: service, data: key-value }
+  new: { kind: service, data: key-value }
+expect:
+  - { invariants: all }
+)";
+
+TEST_CASE("the ledger requires every write that a store behind a facade has confirmed") {
+  CHECK(broken<Service>("old", kTwoSides).empty());
+  CHECK(std::ranges::count(broken<OmitsAWrite>("old", kTwoSides), "no-lost-writes") == 1);
+}
+
 TEST_CASE("a store without an answer to the audit leaves the run undecided") {
   const RunResult result = mutant_result<AnswersNoAudit>("db", kInserts);
   REQUIRE(result.data.accounts.size() == 1);

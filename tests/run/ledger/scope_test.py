@@ -33,6 +33,16 @@ class ScopeTest(ProgramTest):
             with self.subTest(condition):
                 self.json("run", self.file(condition), codes=(code,))
 
+    def test_a_target_takes_a_scope(self) -> None:
+        file = self.file(accept=ACCEPTED + ", violations of linearizability")
+        # All batches share one folder, so each must repeat the runs that lack its scope.
+        for target, code in (("no-lost-writes holds", 1), ("no-lost-writes of db and view holds", 0),
+                             ("no-lost-writes of cache holds", 1), ("{ invariants: no-duplicate-writes, of: db }", 0),
+                             ("no-lost-writes of user holds", 2), ("no-lost-writes of db-1 holds", 2)):
+            with self.subTest(target):
+                self.orrery("batch", file, "--seeds", "1..2", "-o", "results", "--target", target, "--require-target",
+                            codes=(code,))
+
     def test_an_expected_violation_allows_damage_only_in_its_scope(self):
         expect = ("no-lost-writes of cache is violated", "no-duplicate-writes of pay is violated", "invariants hold")
         self.json("run", self.file(*expect, accept="failed requests, violations of linearizability"), codes=(0,))

@@ -7,6 +7,7 @@
 
 #include "run/checks.h"
 #include "scenario/checks/group_checks.h"
+#include "study/experiment/scoped_invariants.h"
 
 namespace orrery::experiment {
 
@@ -45,6 +46,14 @@ void add_invariant_states(Trial& trial, const RunResult& result) {
   trial.diagnoses.push_back({std::string(has_damage(result) ? kAnyDamage : state), std::string(kNoDamage), 1});
 }
 
+Diagnosis invariant_state(const std::string& name, const Finding& finding) {
+  if (finding.verdict == Verdict::failed)
+    return {std::string(kExpectedViolations), name, finding.numbers.value_or(JudgedValue()).value.value_or(1)};
+  if (finding.verdict == Verdict::held) return {std::string(kInvariantHeld), name, 1};
+  if (finding.figure.starts_with("not checked")) return {std::string(kInvariantNotChecked), name, 1};
+  return {std::string(kInvariantNotExercised), name, 0};
+}
+
 InvariantTally tally_invariants(const std::vector<Diagnosis>& diagnoses) {
   InvariantTally tally;
   for (const Diagnosis& one : diagnoses) {
@@ -62,7 +71,8 @@ InvariantTally tally_invariants(const std::vector<Diagnosis>& diagnoses) {
 InvariantTally named_invariants(const InvariantTally& tally, std::string_view name) {
   InvariantTally named = tally;
   std::erase_if(named, [&](const auto& entry) {
-    return name == kAllInvariants ? entry.first == kNoDamage : entry.first != name;
+    return name == kAllInvariants ? entry.first == kNoDamage || entry.first.contains(kScopeSeparator)
+                                  : entry.first != name;
   });
   return named;
 }

@@ -28,7 +28,7 @@ struct ConditionText {
   std::string measure = {};  // "p99 latency of client"
   std::string at_least = {}, at_most = {};
   std::string place = {};       // for messages
-  std::string invariants = {};  // a name or "all", in place of a measure and its bounds
+  std::string invariants = {};  // NAME, "NAME of GROUPS" or "all", in place of a measure and its bounds
   std::string name = {};        // for the measure, after `as`
   bool is_for_successes = false;
   bool is_in_words = false;  // then `measure` can also be the name of a measure

@@ -13,12 +13,17 @@
 #include "scenario/expectations/read_expectations.h"
 #include "scenario/language/language.h"
 #include "scenario/migration/old_names.h"
+#include "study/experiment/scoped_invariants.h"
 
 namespace orrery::experiment {
 
 namespace {
 
 constexpr std::string_view kOnlyHolding = "a target can only require that invariants hold";
+
+ConditionText invariants_condition(std::string_view name, std::string_view scope) {
+  return {.invariants = fmt::format("{}{}{}", name, scope.empty() ? "" : kScopeSeparator, scope)};
+}
 
 ConditionText read_condition_words(Reporter& reporter, const YamlNode& node) {
   const PlaceOfPart place_of = places_in(reporter, node);
@@ -29,10 +34,9 @@ ConditionText read_condition_words(Reporter& reporter, const YamlNode& node) {
   }
   if (words->invariants && words->is) reporter.error(place_of(*words->is), std::string(kOnlyHolding));
   if (words->invariants && words->covered) reporter.error(place_of(*words->covered), std::string(kOnlyHolding));
-  if (words->invariants && !words->measure.empty())
-    reporter.error(place_of(words->measure), "a target cannot limit an invariant to some groups",
-                   "bound a metric of the group instead, such as data_lost of GROUP <= 0");
-  if (words->invariants) return {.invariants = std::string(*words->invariants)};
+  if (words->invariants)
+    return invariants_condition(*words->invariants,
+                                words->measure.empty() ? "" : words->measure_words().of.value_or(""));
   if (words->is && (words->at_least || words->at_most))
     reporter.error(place_of(*words->is), "an exact value cannot be combined with another bound");
   const auto bound = [&](const auto& part) { return std::string(part.value_or(words->is.value_or(""))); };
@@ -54,11 +58,11 @@ ConditionText read_condition_map(LoadContext& load, const YamlNode& node) {
   };
   if (fields.has("invariants")) {
     for (const YamlEntry& entry : node.entries)
-      if (entry.key != "invariants")
+      if (entry.key != "invariants" && entry.key != "of")
         load.reporter.error(entry.key_place, fmt::format("'{}' cannot be used with 'invariants'", entry.key),
                             std::string(kOnlyHolding));
     if (text("invariants").empty()) load.reporter.error(node.place, "invariants: expected a name, or all");
-    return {.invariants = text("invariants")};
+    return invariants_condition(text("invariants"), text("of"));
   }
   const bool has_bound = fields.has("at_least") || fields.has("at_most");
   if (has_bound == fields.has("is"))
@@ -86,6 +90,23 @@ tl::expected<void, std::string> check_invariants(const Experiment& experiment, c
   known.push_back(kAllInvariants);
   return tl::unexpected(fmt::format("this system has no invariant {}; expected {}{}", in_quotes(name),
                                     one_of(known, known.size()), suggestion(name, known)));
+}
+
+// It is enough that one level has the scope. The others stay undecided.
+tl::expected<void, std::string> check_scoped_invariant(const Experiment& experiment, const std::string& text) {
+  const std::size_t split = text.find(kScopeSeparator);
+  const std::string name = text.substr(0, split);
+  if (auto known = check_invariants(experiment, name); !known || split == std::string::npos) return known;
+  if (name == kAllInvariants) return tl::unexpected<std::string>("'of' cannot be used with 'invariants: all'");
+  const auto scope = read_selector(text.substr(split + kScopeSeparator.size()));
+  if (!scope) return tl::unexpected(scope.error().text);
+  std::string objection;
+  for (const Level& level : experiment.levels) {
+    const auto error = scope_error(system_of(level.scenario.groups.front().values), name, *scope);
+    if (!error) return {};
+    objection = error->text + "; " + error->hint;
+  }
+  return tl::unexpected(objection);
 }
 
 tl::expected<void, std::string> read_target_bounds(Condition& condition, const ConditionText& text,
@@ -139,7 +160,7 @@ tl::expected<void, std::string> complete_target(Experiment& experiment, const st
   for (std::size_t i = 0; i < texts.size(); ++i) {
     Condition& condition = experiment.target.at(i);
     const auto completed = condition.is_of_invariants()
-                               ? check_invariants(experiment, condition.invariants)
+                               ? check_scoped_invariant(experiment, condition.invariants)
                                : read_target_bounds(condition, texts[i], experiment.measures[condition.measure]);
     if (!completed) return tl::unexpected(fmt::format("{}: error: {}\n", texts[i].place, completed.error()));
   }

@@ -9,8 +9,10 @@
 #include "base/input/installation.h"
 #include "base/output/interrupt.h"
 #include "run/run_file/journal_mode.h"
+#include "scenario/checks/group_checks.h"
 #include "scenario/migration/old_names.h"
 #include "study/experiment/allowance.h"
+#include "study/experiment/scoped_invariants.h"
 #include "study/experiment/storage/results_folder.h"
 #include "study/experiment/storage/stored_factors.h"
 #include "study/experiment/storage/stored_histograms.h"
@@ -71,7 +73,8 @@ class Store::Impl {
         database_(std::in_place, path_, Database::Mode::create),
         invocation_(std::move(invocation)),
         keys_(level_keys(experiment)),
-        allowance_(allowance_text(experiment)) {
+        allowance_(allowance_text(experiment)),
+        scoped_invariants_(scoped_invariants(experiment)) {
     run_file::wait_for_readers(database(), output::is_interrupted);
     prepare_results(database(), folder);
     run_file::choose_journal_mode(database());
@@ -253,13 +256,20 @@ class Store::Impl {
   }
   RunInserts& inserts() { return inserts_ ? *inserts_ : inserts_.emplace(database()); }
 
-  // The seeds whose outage was judged with other bounds than those of this target.
+  // The seeds whose outage was judged with other bounds than those of this target, or that lack one of its scopes.
+  // Every judged run that has ended has a state of `no damage`.
   std::set<std::uint64_t> misjudged(std::size_t level) {
     std::set<std::uint64_t> seeds;
     if (!allowance_) return seeds;
     Statement rows(database(), "SELECT seed FROM diagnoses WHERE level = ? AND kind = ? AND subject != ?");
     for (rows.bind(1, levels_[level]).bind(2, Diagnosis::kAllowance).bind(3, *allowance_); rows.step();)
       seeds.insert(static_cast<std::uint64_t>(rows.number(0)));
+    for (const std::string& name : scoped_invariants_) {
+      Statement lacking(database(), "SELECT seed FROM diagnoses WHERE level = ?1 AND subject = ?2 "
+                                    "EXCEPT SELECT seed FROM diagnoses WHERE level = ?1 AND subject = ?3");
+      for (lacking.bind(1, levels_[level]).bind(2, kNoDamage).bind(3, name); lacking.step();)
+        seeds.insert(static_cast<std::uint64_t>(lacking.number(0)));
+    }
     return seeds;
   }
 
@@ -395,6 +405,7 @@ class Store::Impl {
   Invocation invocation_;
   std::vector<LevelKey> keys_;
   std::optional<std::string> allowance_;  // as allowance_text(); nothing if the store is only read
+  std::vector<std::string> scoped_invariants_;  // of the target; empty if the store is only read
   std::set<std::string> notes_;
   std::set<std::pair<std::int64_t, std::uint64_t>> aborted_;  // level and seed, since the store was opened
   std::vector<std::int64_t> levels_, measures_;  // their numbers in the file, by position in the experiment

@@ -86,7 +86,7 @@ class PolicyCards final : public Contributor {
         writes_[group->name].set(record.id, {writes_[group->name].latest().first + 1, record.time});
       else if (record.kind != RecordKind::event)
         failures_.add(record.id);
-      else if (record.name == client::kRetried.id() || calls::kAttempted.of(record).attempt > 1)
+      else if (client::is_retry(record))
         retries_[group->name].add(record.id);
     });
   }

@@ -5,8 +5,9 @@
 
 namespace orrery::scene::replicas {
 
-// The terms without a winner before the present leader's term, or so far if there is no leader.
-std::int64_t RaftSet::split_votes() const {
+// The terms without a winner before the present leader's term, or so far if there is no leader. Unlike the
+// metric split_votes, this includes the terms with a single candidate.
+std::int64_t RaftSet::failed_elections() const {
   const RecordId until = leaders_.empty() ? scene_.now : succession_.tenure(foremost_, scene_.now).event;
   const Record failed = model_.records().latest({raft::kCampaignTimedOut}, nodes_, until);
   if (failed.id < succession_.departure(until).id) return 0;
@@ -67,9 +68,9 @@ std::string RaftSet::tenure_text(NodeId leader) const {
   if (is(ended, raft::kQuorumLost))
     return fmt::format("{} stepped down without a quorum, and {} took over at {}", scene_.name(ended.node), name,
                        since);
-  if (const std::int64_t splits = split_votes(); splits > 0 && tenure.vacancy > Duration())
+  if (const std::int64_t failed = failed_elections(); failed > 0 && tenure.vacancy > Duration())
     return fmt::format("Electing {} took {}, because {} had no winner", name, phrase::duration(tenure.vacancy),
-                       counted(splits, "election"));
+                       counted(failed, "election"));
   return tenure.predecessor == kNoNode ? routine_text(leader) : succession_.sentence(scene_, leader);
 }
 

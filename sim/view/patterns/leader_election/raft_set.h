@@ -60,7 +60,7 @@ class RaftSet {
   }
   bool is_heard_only(NodeId from, NodeId to) const;  // across a one-way partition
   bool awaits_snapshot(NodeId node) const;
-  std::int64_t split_votes() const;
+  std::int64_t failed_elections() const;
   bool reads_by_lease() const { return is_kind(scene_.group, "raft") && scene_.group.values.word("reads") == "lease"; }
 
   Part log_part(NodeId node) const;

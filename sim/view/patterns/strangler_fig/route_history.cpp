@@ -67,7 +67,7 @@ const RoutePiece& RouteLane::pieceAt(Instant time) const {
   return *std::find_if(pieces.rbegin(), pieces.rend(), [&](const RoutePiece& piece) { return piece.from <= time; });
 }
 
-RouteHistory::RouteHistory(const run_file::RunFile& file, std::size_t facade)
+RouteHistory::RouteHistory(const run_file::RunFile& file, std::size_t facade, Detail detail)
     : file_(file), bucket_(std::max(Duration::nanoseconds(1), file.info().end.since_start() / kBuckets)) {
   const auto& nodes = file.info().nodes;
   laneOf_.resize(nodes.size());
@@ -92,6 +92,10 @@ RouteHistory::RouteHistory(const run_file::RunFile& file, std::size_t facade)
     laneOf_[i] = route;
     NodeId& service = lanes_[route].service;
     service = std::min(service, NodeId{i});
+  }
+  if (detail == Detail::steps) {
+    feed_.emplace(file_, std::vector<Name>{kRouteSet}, std::vector<RecordKind>());
+    return;
   }
   const ParameterValues& values = std::ranges::find(scenario->groups, facades[facade].group, &Group::name)->values;
   if (const GroupSpec* capture = system_of(values).find(facades[facade].group)->linked(LinkType::synced_by))

@@ -71,8 +71,10 @@ struct RouteLane {
 // Refers to the file, which must outlive it. Read in pieces, so that a long run freezes nothing.
 class RouteHistory {
  public:
+  // `steps` reads only the few events that the pieces of the lanes need, without the reasons of rollbacks.
+  enum class Detail : std::uint8_t { everything, steps };
   // Of the n-th group of facades.
-  explicit RouteHistory(const run_file::RunFile& file, std::size_t facade = 0);
+  explicit RouteHistory(const run_file::RunFile& file, std::size_t facade = 0, Detail detail = Detail::everything);
 
   // At most so many events of a kind; true where there are more.
   bool readOn(std::size_t count);

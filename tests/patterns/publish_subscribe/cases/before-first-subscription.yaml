@@ -17,7 +17,9 @@ system:
 faults:
   - { at: 2s, start: worker and screen }
 expect:
-  - { metric: lost_messages, is: 0 }
+  - { metric: lost_messages, of: mailer and worker and screen, is: 0 }
+  # It asks for the earliest message, so it is owed those that expire while it waits for its partitions.
+  - { metric: lost_messages, of: reporter, at_least: 170, at_most: 250 }
   - { metric: handled, of: mailer, at_least: 100, at_most: 300 }
   - { metric: handled, of: screen, at_least: 55, at_most: 61 }
 accept: [lost writes at reporter]

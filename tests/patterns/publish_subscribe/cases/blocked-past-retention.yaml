@@ -12,6 +12,8 @@ variants:
   - { id: long, set: { system.bus.retention: 1min } }
 expect:
   - { metric: lost_messages, of: poisoned, at_least: 320, at_most: 360, variant: short }
-  - { metric: lost_messages, of: hung, at_least: 320, at_most: 360, variant: short }
+  # It has fetched its messages before their deletion, and can still process them.
+  - { metric: lost_messages, of: hung, is: 0 }
+  - { metric: data_pending, of: hung, at_least: 440 }
   - { metric: lost_messages, of: healthy, is: 0 }
   - { metric: lost_messages, is: 0, variant: long }
