@@ -7,6 +7,7 @@
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_patch.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/language/language.h"
 #include "scenario/language/settings.h"
 
@@ -127,10 +128,12 @@ void editHandlers(YamlNode& file, const std::string& group, const HandlerEdit& e
 void editHandlersOfCall(YamlNode& file, const std::string& variant, const std::string& group, const std::string& target,
                         const HandlerEdit& edit) {
   const YamlPath call{"system", group, "calls", target}, handles{"system", group, "handles"};
-  const auto decides = [&](const YamlEntry& change) { return startsWithKeys(call, keys_from_path(change.key)); };
   YamlNode* set = variant_set(file, variant);
-  if (set == nullptr || std::ranges::none_of(set->entries, decides)) return editHandlers(file, group, edit);
-  YamlNode root = tree_as_run(file, variant);
+  if (set == nullptr) return editHandlers(file, group, edit);
+  // The steps change where the call is added or removed.
+  YamlNode root = tree_as_run(file, variant), tried = file;
+  std::ignore = setSetting(tried, variant, path_from_keys(call), yaml_at(root, call) == nullptr ? "{}" : "");
+  if ((yaml_at(tried, call) == nullptr) != (yaml_at(file, call) == nullptr)) return editHandlers(file, group, edit);
   YamlNode* own = yaml_at(root, handles);
   if (own == nullptr) return;
   const YamlNode before = *own;

@@ -10,6 +10,7 @@
 #include "scenario/document/yaml_writer.h"
 #include "scenario/editing/setting_field.h"
 #include "scenario/document/yaml_patch.h"
+#include "scenario/editing/variant_layers.h"
 #include "scenario/language/manifest_edit.h"
 #include "scenario/language/manifest_fragment.h"
 #include "scenario/language/setting_argument.h"
@@ -45,21 +46,11 @@ tl::expected<Setting, SettingError> editableSetting(const YamlNode& root, std::s
   return added;
 }
 
-// A map in the file, and the keys of the setting that it gives: the whole system, or a value in a variant.
-struct SettingHolder {
-  YamlPath inFile{"system"}, keys{"system"};
-};
-
 // Changes a group that is written as a manifest. False if the declared keys take the change.
-bool changeManifest(YamlNode& file, const SettingHolder& holder, const Setting& setting, const YamlNode* value) {
-  YamlNode alone = empty_map();
-  YamlNode* held = yaml_at(file, holder.inFile);
-  if (held == nullptr || !held->is_map()) return false;
-  node_made_at(alone, holder.keys) = *held;
+bool changeManifest(YamlNode& root, const Setting& setting, const YamlNode* value) {
+  YamlNode* system = yaml_at(root, {"system"});
   const std::string path = fmt::format("{}", fmt::join(setting.keys.begin() + 2, setting.keys.end(), "."));
-  if (!change_manifest(alone.find("system")->value, setting.keys[1], path, value)) return false;
-  *held = node_made_at(alone, holder.keys);
-  return true;
+  return system != nullptr && system->is_map() && change_manifest(*system, setting.keys[1], path, value);
 }
 
 std::optional<YamlNode> parsedValue(const std::string& yaml) {
@@ -73,6 +64,42 @@ bool hasRoomFor(const YamlNode& file, YamlPath keys) {
   while (yaml_at(file, keys) == nullptr) keys.pop_back();
   const YamlNode& last = *yaml_at(file, keys);
   return last.is_map() || last.is_none() || last.kind == YamlNode::Kind::nothing;
+}
+
+// setSetting() without a variant.
+tl::expected<YamlPath, std::string> setInTree(YamlNode& root, std::string_view path, const std::string& yaml) {
+  const YamlNode given = parsedValue(yaml).value_or(YamlNode());
+  const auto setting = editableSetting(root, path, &given);
+  if (!setting) return tl::unexpected(setting.error().text);
+  if (setting->adds_fault) {
+    apply_setting(root, *setting, given);
+    return withPositions(root, setting->keys);
+  }
+  std::string value = yaml.empty() ? yaml : setting->spelling.to_file(yaml);
+  if (const Setting::Argument& argument = setting->argument; argument.of != nullptr) {
+    const auto whole = with_argument(*argument.of, argument.current, argument.path, yaml);
+    if (!whole) return tl::unexpected(whole.error());
+    value = *whole;
+  }
+  const YamlPath keys = withPositions(root, setting->keys);
+  const std::optional<YamlNode> node = parsedValue(value);
+  if (!node) return tl::unexpected(fmt::format("{}: '{}' is not one YAML value", keys.back(), value));
+  if (may_be_in_manifest(*setting) && changeManifest(root, *setting, value.empty() ? nullptr : &*node)) return keys;
+  if (value.empty())
+    erase_at(root, keys);
+  else if (hasRoomFor(root, keys))
+    node_made_at(root, keys) = *node;
+  else
+    return tl::unexpected(fmt::format("{} cannot be added: its parent is not a map", fmt::join(keys, ".")));
+  return keys;
+}
+
+// Without an entry a variant would have the file's value, so it names the default.
+YamlNode valueInVariant(const YamlNode& root, std::string_view path, const std::string& yaml) {
+  if (!yaml.empty()) return parsedValue(yaml).value_or(text_node(yaml));
+  const auto setting = editableSetting(root, path);
+  const std::string_view fallback = setting && setting->parameter != nullptr ? setting->parameter->default_text : "";
+  return text_node(std::string(fallback.empty() ? "none" : fallback));
 }
 
 }  // namespace
@@ -135,55 +162,19 @@ std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const 
 
 tl::expected<YamlPath, std::string> setSetting(YamlNode& file, const std::string& variant, std::string_view path,
                                                const std::string& yaml) {
-  const YamlNode root = tree_as_run(file, variant), given = parsedValue(yaml).value_or(YamlNode());
-  const auto setting = editableSetting(root, path, &given);
-  if (!setting) return tl::unexpected(setting.error().text);
-  if (setting->adds_fault) {
-    apply_setting(file, *setting, given);
-    return withPositions(file, setting->keys);
-  }
-  std::string value = yaml.empty() ? yaml : setting->spelling.to_file(yaml);
-  if (const Setting::Argument& argument = setting->argument; argument.of != nullptr) {
-    const auto whole = with_argument(*argument.of, argument.current, argument.path, yaml);
-    if (!whole) return tl::unexpected(whole.error());
-    value = *whole;
-  }
-  YamlPath keys = withPositions(file, setting->keys);
-  std::optional<SettingHolder> holder = SettingHolder();
-  const std::string declared = spell_path(root, path).declared;
   const YamlNode* own = variant_set(file, variant);
-  for (const YamlEntry& change : own != nullptr ? own->entries : std::vector<YamlEntry>()) {
-    const std::string set = spell_path(root, change.key).declared;
-    const YamlPath inVariant = withPositions(file, {"variants", variant, "set", change.key});
-    if (set == declared) {
-      // Without its entry the variant would have the file's value, not the default.
-      const std::string_view fallback = setting->parameter != nullptr ? setting->parameter->default_text : "";
-      keys = inVariant;
-      holder.reset();
-      if (yaml.empty() || setting->argument.of != nullptr) value = yaml;
-      if (value.empty()) value = scalar_yaml(fallback.empty() ? "none" : setting->spelling.to_file(fallback));
-    } else if (declared.starts_with(set + ".")) {
-      holder = {inVariant, keys_from_path(set)};
-      keys = inVariant;
-      std::ranges::copy(
-          withPositions(change.value, {setting->keys.begin() + std::ssize(holder->keys), setting->keys.end()}),
-          std::back_inserter(keys));
-    } else if (set.starts_with(declared + ".")) {
-      erase_at(file, inVariant);
-    }
-  }
-  const std::optional<YamlNode> node = parsedValue(value);
-  if (!node) return tl::unexpected(fmt::format("{}: '{}' is not one YAML value", keys.back(), value));
-  if (may_be_in_manifest(*setting) && holder &&
-      changeManifest(file, *holder, *setting, value.empty() ? nullptr : &*node))
-    return keys;
-  if (value.empty())
-    erase_at(file, keys);
-  else if (hasRoomFor(file, keys))
-    node_made_at(file, keys) = *node;
-  else
-    return tl::unexpected(fmt::format("{} cannot be added: its parent is not a map", fmt::join(keys, ".")));
-  return keys;
+  if (own == nullptr || own->entries.empty()) return setInTree(file, path, yaml);
+  YamlNode root = tree_as_run(file, variant);
+  const YamlEntry entry{std::string(path), {}, valueInVariant(root, path, yaml)};
+  auto keys = setInTree(root, path, yaml);
+  if (!keys) return keys;
+  LayeredTree tree = with_change_placed(
+      {file, own->entries}, {entry, [&](YamlNode& node) { return setInTree(node, path, yaml).has_value(); }});
+  file = std::move(tree.base);
+  variant_set(file, variant)->entries = std::move(tree.set);
+  const YamlNode *shared = yaml_at(file, *keys), *now = yaml_at(root, *keys);
+  if (shared != nullptr && now != nullptr && is_same_tree(*shared, *now)) return keys;
+  return withPositions(file, {"variants", variant, "set", entry.key});
 }
 
 EditedText withSettings(const std::string& text, const std::string& variant, const Overrides& changes) {

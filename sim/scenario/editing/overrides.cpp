@@ -13,6 +13,7 @@
 #include "scenario/document/yaml_patch.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/editing/knob_values.h"
+#include "scenario/editing/variant_layers.h"
 #include "scenario/idle_removal.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/settings.h"
@@ -21,89 +22,6 @@
 namespace orrery::editing {
 
 namespace {
-
-// What a variant sets, in order. Each key is a path.
-using VariantSet = std::vector<YamlEntry>;
-
-bool apply_entry(YamlNode& root, const YamlEntry& change) {
-  return set_path(root, change.key, change.value).has_value();
-}
-
-// As in the loader, a policy that is switched off must also hold against a default that a later change adds.
-void prepare_call_defaults(YamlNode& root, const VariantSet& changes) {
-  const auto is_default = [](const YamlEntry& change) { return change.key.starts_with(kCallDefaults); };
-  if (root.find(kCallDefaults) == nullptr && std::ranges::any_of(changes, is_default))
-    put(root, kCallDefaults, empty_map(), "system");
-}
-
-// A file's tree, and the settings of its chosen variant.
-struct LayeredTree {
-  YamlNode base;
-  VariantSet set;
-
-  // Not a map if a path of the variant names nothing.
-  YamlNode merged() const {
-    YamlNode root = base;
-    prepare_call_defaults(root, set);
-    for (const YamlEntry& change : set)
-      if (!apply_entry(root, change)) return {};
-    return root;
-  }
-};
-
-// The settings that turn the map at `path` into the wanted one. Each replaces the smallest part that gives exactly
-// that.
-VariantSet settings_between(const YamlNode& base, const YamlNode& wanted, const YamlPath& path = {}) {
-  const YamlNode *old = yaml_at(base, path), *now = yaml_at(wanted, path);
-  if (old != nullptr && now != nullptr && is_same_tree(*old, *now, path)) return {};
-  if (old != nullptr && now != nullptr && old->is_map()) {
-    LayeredTree parts{base, {}};
-    YamlNode both = *old;
-    for (const YamlEntry& entry : now->entries) put(both, entry.key, {});
-    for (const YamlEntry& entry : both.entries) {
-      YamlPath inner = path;
-      inner.push_back(entry.key);
-      std::ranges::copy(settings_between(base, wanted, inner), std::back_inserter(parts.set));
-    }
-    const YamlNode merged = parts.merged();
-    if (const YamlNode* made = yaml_at(merged, path);
-        path.empty() || (made != nullptr && is_same_tree(*made, *now, path)))
-      return parts.set;
-  }
-  return {{path_from_keys(path), {}, now != nullptr ? *now : text_node("none")}};
-}
-
-// Tries the places for a change, the most natural first, until one gives the same tree as the override does.
-LayeredTree with_change_placed(LayeredTree tree, const YamlEntry& change, bool may_change_base) {
-  const YamlNode before = tree.merged();
-  YamlNode wanted = before;
-  apply_entry(wanted, change);
-  if (is_same_tree(before, wanted)) return tree;
-  const auto fits = [&](const LayeredTree& tried) { return is_same_tree(tried.merged(), wanted); };
-  const auto prefix_of = [&](const YamlEntry& entry) { return spell_path(before, entry.key).declared + "."; };
-  const std::string prefix = prefix_of(change);
-
-  // A replaced map includes what the variant sets inside it, which must not reach the other variants.
-  const auto is_inside = [&](const YamlEntry& entry) { return prefix_of(entry).starts_with(prefix); };
-  if (may_change_base && std::ranges::none_of(tree.set, is_inside))
-    if (LayeredTree tried = tree; apply_entry(tried.base, change) && fits(tried)) return tried;
-
-  for (std::size_t i = 0; i < tree.set.size(); ++i) {
-    const YamlNode* value = node_at_keys(wanted, spell_path(wanted, tree.set[i].key).file_keys);
-    LayeredTree tried = tree;
-    if (prefix == prefix_of(tree.set[i]))
-      tried.set[i] = change;
-    else if (value != nullptr && prefix.starts_with(prefix_of(tree.set[i])))
-      tried.set[i].value = *value;
-    else
-      continue;
-    if (fits(tried)) return tried;
-  }
-  std::erase_if(tree.set, is_inside);
-  tree.set.push_back(change);
-  if (!fits(tree)) tree.set = settings_between(tree.base, wanted);
-  return tree;
-}
 
 YamlNode* variant_node(YamlNode& root, const std::string& id) {
   if (YamlEntry* variants = root.find("variants"))
@@ -185,7 +103,8 @@ YamlNode overridden_tree(const YamlNode& file, const LoadOptions& options, Way w
   tree.set = set_of(variant_node(tree.base, options.variant));
   prepare_call_defaults(tree.base, changes);
   for (const YamlEntry& change : changes)
-    tree = with_change_placed(std::move(tree), change, way == Way::natural || options.variant.empty());
+    tree = with_change_placed(tree, {change, [&](YamlNode& root) { return apply_entry(root, change); }},
+                              way == Way::natural || options.variant.empty());
 
   YamlNode* variant = variant_node(tree.base, options.variant);
   if (variant != nullptr)

@@ -12,6 +12,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_patch.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/knob_values.h"
 #include "scenario/idle_removal.h"
 #include "scenario/library.h"
 #include "study/moves/catalogue.h"
@@ -157,6 +158,39 @@ TEST_CASE("a change goes into the variant that decides it") {
   CHECK(overridden(text, {{"system.db.workers", "5"}}, "a") == with_each(text, "77", "5"));
   CHECK(overridden(text, {{"system.db.calls.log.timeout", "5s"}}, "a") == with_each(text, "7s", "5s"));
   CHECK(overridden(text, {{"system.api.calls.db.timeout", "5s"}}, "a") == with_each(text, "200ms", "5s"));
+}
+
+TEST_CASE("a form and an override write a change to the same place") {
+  const std::string text = kCommented + R"(variants:
+  - id: a
+    set:
+      system.log: { kind: service }
+      system.user.arrivals: poisson rate=5/s
+      system.db.workers: 77  # many
+      system.api.calls.db.retry.max_attempts: 4
+      faults.nap: { at: 5ms, pause: db, for: 9ms }
+)";
+  const auto [path, value, old, now] = GENERATE(table<std::string, std::string, std::string, std::string>({
+      {"system.db.workers", "5", "77", "5"},
+      {"system.api.calls.db.timeout", "5s", "200ms", "5s"},
+      {"system.log.workers", "3", "log: { kind: service }", "log: { kind: service, workers: 3 }"},
+      {"system.user.arrivals.rate", "7/s", "5/s", "7/s"},
+      {"faults.nap.for", "8ms", "9ms", "8ms"},
+      {"system.api.calls.db.retry.max_attempts", "2", "attempts: 4", "attempts: 2"},
+  }));
+  CHECK(overridden(text, {{path, value}}, "a") == with_each(text, old, now));
+  CHECK(editing::withSetting(text, "a", path, value).value() == with_each(text, old, now));
+}
+
+TEST_CASE("a cleared field has its default in the variant, and a removed part takes the variant's settings along") {
+  const std::string head = with_each(kCommented, "db: { kind: service }", "db: { kind: service, count: 2 }");
+  const std::string retry = ", system.api.calls.db.retry.max_attempts: 4";
+  const std::string text = head + "variants: [{ id: a, set: { system.db.count: 7" + retry + " } }]\n";
+  CHECK(editing::withSetting(text, "a", "system.db.count", "").value() == with_each(text, "count: 7", "count: 1"));
+  CHECK(editing::withSetting(text, "a", "system.api.calls.db.retry", "").value() == with_each(text, retry, ""));
+  CHECK(overridden(text, {{"system.api.calls.db.retry", "none"}}, "a") == with_each(text, retry, ""));
+  const std::string broken = with_each(text, retry, ", system.gone.count: 2");
+  CHECK(editing::withSetting(broken, "a", "system.db.count", "3").value() == with_each(broken, "count: 7", "count: 3"));
 }
 
 TEST_CASE("a change that would break another variant stays in the chosen one") {
