@@ -15,6 +15,7 @@
 #include "run/expectation_text.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/stepped_value.h"
 #include "scenario/language/settings.h"
 #include "study/experiment/planning/measures.h"
 #include "study/experiment/planning/values.h"
@@ -81,7 +82,10 @@ Variation variationOf(const YamlNode& root, const builder::ScenarioPart& part, c
     variation.values = "none, ";
     present = example_value(parameter.type);
   }
-  if (const NumericText numeric(present); numeric.match.hasMatch())
+  if (editing::isPercentiles(present))
+    variation.values = fmt::format("{}, {}, {}, {}", editing::scaledNumbers(present, 0.5), present,
+                                   editing::scaledNumbers(present, 2), editing::scaledNumbers(present, 4));
+  else if (const NumericText numeric(present); numeric.match.hasMatch())
     suggestNumbers(variation, parameter, numeric);
   else
     variation.values += field.choices.empty() ? present : fmt::format("{}", fmt::join(field.choices, ", "));

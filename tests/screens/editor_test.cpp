@@ -77,7 +77,7 @@ TEST_CASE("the form of a call edits the steps that make it") {
 )"};
   desk.editor.open("link/system.api.calls.web");
   const std::string id = "field/system.api.handles.get.steps.1.times";
-  CHECK(desk.part(id).text == "Times of step 1 in get");
+  CHECK(desk.part(id).text == "Step 1 of get: times");
   desk.editor.enter(id, "5", false);
   REQUIRE(desk.has_changed());
   CHECK_THAT(desk.text(), Catch::Contains("[{ call: web, times: 5 }]"));

@@ -8,6 +8,7 @@
 #include "base/text/ascii.h"
 #include "engine/faults/fault_example.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/editing/stepped_value.h"
 
 namespace orrery::editing {
 
@@ -63,7 +64,12 @@ SettingChange changeOf(const SettingField& field, std::string_view entered) {
   // For these types a plain number has a meaning of its own.
   if (field.parameter.type == ParameterType::cores || field.parameter.type == ParameterType::count_or_percent)
     return {field.path, scalar_yaml(entered)};
-  const std::string shown = field.value.empty() ? std::string(field.parameter.default_text) : field.value;
+  std::string shown = field.value.empty() ? std::string(field.parameter.default_text) : field.value;
+  // A number replaces all percentiles, in the unit of the first.
+  if (isPercentiles(shown)) {
+    shown.erase(0, shown.find('=') + 1);
+    shown.resize(std::min(shown.size(), shown.find(' ')));
+  }
   const std::size_t digit = shown.find_last_of("0123456789");
   // "5xx" is a class of statuses.
   const bool takesUnit = digit != std::string::npos && shown.find("..") == std::string::npos && read_number(entered) &&

@@ -49,7 +49,38 @@ double nextRound(double value, std::string_view unit, int direction) {
   return next == scale.end() ? value : *next;
 }
 
+double toThreeDigits(double value) {
+  const double scale = value > 0 ? std::pow(10, 2 - std::floor(std::log10(value))) : 1;
+  return std::round(value * scale) / scale;
+}
+
+std::string numberText(double value, std::string_view unit) {
+  const std::string text = fmt::format("{:.12g}{}", value, unit);
+  const auto time = read_duration(text);
+  return time && text.ends_with('s') ? duration_text(*time) : text;
+}
+
+// The median moves to the next round value, or else the middle point does.
+std::string steppedPercentiles(const std::string& value, const std::vector<WrittenNumber>& points, int direction) {
+  const auto isMedian = [&](const WrittenNumber& one) { return value.substr(0, one.begin).ends_with(" p50="); };
+  const auto median = std::ranges::find_if(points, isMedian);
+  const WrittenNumber& pivot = median != points.end() ? *median : points[points.size() / 2];
+  const double next = nextRound(pivot.value, pivot.unit, direction);
+  return scaledNumbers(value, pivot.value > 0 && next > 0 ? next / pivot.value : std::pow(2, direction));
+}
+
 }  // namespace
+
+bool isPercentiles(std::string_view value) { return value.starts_with("percentiles "); }
+
+std::string scaledNumbers(std::string value, double factor) {
+  std::vector<WrittenNumber> numbers = writtenNumbers(value);
+  std::ranges::reverse(numbers);
+  for (const WrittenNumber& number : numbers)
+    value.replace(number.begin, number.end - number.begin,
+                  numberText(toThreeDigits(number.value * factor), number.unit));
+  return value;
+}
 
 std::string steppedValue(const SettingField& field, int direction, int& cursor) {
   using enum ParameterType;
@@ -67,6 +98,7 @@ std::string steppedValue(const SettingField& field, int direction, int& cursor) 
   if (type == shares) std::erase_if(numbers, [](const WrittenNumber& number) { return number.unit != "%"; });
   if (numbers.empty() || type == choice || type == label || (type == text && value.find(' ') != std::string::npos))
     return {};
+  if (isPercentiles(value)) return steppedPercentiles(value, numbers, direction);
   std::size_t at = 0;
   while (at + 1 < numbers.size() && static_cast<int>(numbers[at].end) < cursor) ++at;
   std::vector<double> changes(numbers.size());
@@ -77,9 +109,8 @@ std::string steppedValue(const SettingField& field, int direction, int& cursor) 
   if (type == shares) changes[(at + 1) % numbers.size()] -= changes[at];
   for (std::size_t i = numbers.size(); i-- > 0;) {
     if (changes[i] == 0) continue;
-    std::string next = fmt::format("{:.12g}{}", numbers[i].value + changes[i], numbers[i].unit);
-    if (const auto time = read_duration(next); time && next.ends_with('s')) next = duration_text(*time);
-    value.replace(numbers[i].begin, numbers[i].end - numbers[i].begin, next);
+    value.replace(numbers[i].begin, numbers[i].end - numbers[i].begin,
+                  numberText(numbers[i].value + changes[i], numbers[i].unit));
   }
   cursor = static_cast<int>(numbers[at].begin);
   return value;

@@ -64,28 +64,38 @@ PartForm scenarioForm(const YamlNode& root) {
   return form;
 }
 
-// "operation of step 2.1 in GET /cart"
+// "step 2.1 of GET /cart: at once"
 void addStepField(PartForm& form, const std::string& prefix, const editing::HandlerStep& step, std::string_view key) {
   editing::SettingField& field = form.fields.emplace_back(editing::fieldOf(
       language::step.find(key)->parameter,
       fmt::format("{}handles.{}.{}.", prefix, path_key_text(step.handler), path_from_keys(step.keys))));
   std::string number;
   for (std::size_t i = 1; i < step.keys.size(); i += 2) number += (i > 1 ? "." : "") + step.keys[i];
-  field.label = fmt::format("{} of step {} in {}", replaced_all(key, "_", " "), number, step.handler);
+  field.label = fmt::format("step {} of {}: {}", number, step.handler, replaced_all(key, "_", " "));
 }
 
-// Each handler can have a time and an error rate of its own, which replace those of the group.
-// The group's field is left out if nothing takes its value, unless that value is given and so has to be removed.
+// Enough of the group for the conditions on its handlers: which of them there are, and which values they set.
+GroupSpec specWithHandlers(const YamlNode& root, const std::string& group, const YamlNode& handles) {
+  GroupSpec spec = specIn(root, group);
+  spec.operations = operations_of(*spec.kind, spec.values);
+  for (const YamlEntry& entry : handles.entries) {
+    if (entry.value.is_none()) continue;
+    steps::Handler& handler = spec.handlers.emplace_back(steps::Handler{.name = Name(kept_text(entry.key))});
+    if (entry.value.find("service_time") != nullptr) handler.service_time = Distribution();
+    if (entry.value.find("error_rate") != nullptr) handler.error_rate = 0;
+  }
+  return spec;
+}
+
+// Each handler can have a time and an error rate of its own, which replace those of the group, and its steps replace
+// `calling`. A replaced field is left out, unless its value is given and so has to be removed.
 void addHandlerFields(PartForm& form, const YamlNode& root, const std::string& group, const YamlNode& handles) {
-  const GroupSpec spec = specIn(root, group);
-  const auto isHandled = [&](Name operation) { return handles.find(operation.text()) != nullptr; };
-  const bool handlesAll =
-      isHandled(steps::kOther) || (spec.kind->server && !handles.entries.empty() &&
-                                   std::ranges::all_of(operations_of(*spec.kind, spec.values), isHandled));
+  const GroupSpec spec = specWithHandlers(root, group, handles);
   std::erase_if(form.fields, [&](const editing::SettingField& field) {
-    const auto setsOwn = [&](const YamlEntry& handler) { return handler.value.find(field.path) != nullptr; };
-    return handlesAll && language::handler.find(field.path) != nullptr &&
-           std::ranges::all_of(handles.entries, setsOwn) && !editing::givenValue(root, form.pathOf(field.path));
+    const bool isReplaced = field.path == "calling" ? !spec.handlers.empty()
+                                                    : language::handler.find(field.path) != nullptr &&
+                                                          !meets_needs(spec, "a handler without " + field.path);
+    return isReplaced && !editing::givenValue(root, form.pathOf(field.path));
   });
   for (const YamlEntry& handler : handles.entries)
     for (const auto& [key, label] :

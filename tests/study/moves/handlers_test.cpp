@@ -6,6 +6,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/editing/knob_values.h"
+#include "scenario/editing/stepped_value.h"
 #include "scenario/idle_removal.h"
 #include "study/builder/placements.h"
 
@@ -131,9 +132,49 @@ TEST_CASE("the form of a call shows the values of its steps in place of their de
   const ScenarioPart call{PartType::link, {}, {"front", {}, "maps"}};
   const PartForm form = formOf(system.root(), call);
   CHECK(std::ranges::count(form.fields, "times", &editing::SettingField::path) == 0);
-  const editing::SettingField times = field_labelled(form, "times of step 2 in GET /trip");
+  const editing::SettingField times = field_labelled(form, "step 2 of GET /trip: times");
   CHECK(times.value == "4");
   check_run(after(system, system.withSetting(call, {times.path, "40"})), "p50 latency of users >= 100ms");
+}
+
+TEST_CASE("a form offers a group's time exactly if the loader accepts it, and no `calling` beside steps") {
+  const auto offers = [](const SystemBuilder& system, std::string_view path) {
+    const PartForm form = formOf(system.root(), {PartType::group, "spare"});
+    return std::ranges::count(form.fields, path, &editing::SettingField::path) > 0;
+  };
+  const std::string head = kDraft + "  spare:\n    kind: service\n    handles:\n      get: { service_time: 5ms }\n";
+  const std::string data = "    data: key-value\n", other = "      other: { service_time: 1ms }\n";
+  for (const std::string& more : {std::string(), other, std::string("      put: {}\n"), data, other + data}) {
+    const SystemBuilder system = draft(head + more);
+    INFO(more);
+    REQUIRE(system.errors() == std::vector<std::string>());
+    CHECK(offers(system, "service_time") == draft(head + more + "    service_time: 9ms\n").errors().empty());
+    CHECK_FALSE(offers(system, "calling"));
+  }
+}
+
+TEST_CASE("the buttons of a measured time scale all its percentiles, and a bare number replaces them") {
+  const editing::SettingField field{"time",
+                                    {"time", ParameterType::distribution, "", "", ""},
+                                    "percentiles min=800us p50=400ms p99.9=800ms max=1.2s"};
+  int cursor = 0;
+  CHECK(editing::steppedValue(field, 1, cursor) == "percentiles min=1ms p50=500ms p99.9=1s max=1.5s");
+  CHECK(editing::steppedValue(field, -1, cursor) == "percentiles min=600us p50=300ms p99.9=600ms max=900ms");
+  CHECK(editing::changeOf(field, "70").yaml == "70us");
+}
+
+TEST_CASE("a call that a variant adds beside its own takes its step along, and leaves the original valid") {
+  const SystemBuilder system = draft(kDraft + R"(variants:
+  - id: more
+    set:
+      system.account.calls.maps: {}
+      system.account.handles.GET /account.steps: [{ call: sql, operation: SELECT a.b }, { call: maps, operation: GET /way }]
+)",
+                                     "more");
+  const SystemBuilder added = after(system, system.withGroup("log", *find_node_kind("service")));
+  const SystemBuilder linked = after(added, added.withLink({"account", {}, "log"}));
+  check_traffic(linked, "log");
+  check_run(draft(linked.text()), "success_rate of users == 100%");
 }
 
 TEST_CASE("any service of a draft can be removed, and any of its calls disconnected") {
