@@ -4,6 +4,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "view/charts/ticks.h"
 #include "view/text_metrics.h"
 #include "view/theme.h"
 
@@ -95,8 +96,7 @@ std::vector<Column> Axis::columns(Duration bucket, std::size_t count, double wid
 
 std::vector<Column> Axis::bars(Duration bucket, std::size_t count) const {
   constexpr double kPitchMin = 7, kGap = 2;
-  const double least = kPitchMin * pixel_ / bucket.seconds(), power = std::pow(10, std::floor(std::log10(least)));
-  const double group = std::max(1.0, power * (least <= 2 * power ? 2 : least <= 5 * power ? 5 : 10));
+  const double group = charts::round_step(std::max(1.0, kPitchMin * pixel_ / bucket.seconds()));
   std::vector<Column> all = columns(bucket, count, (group - 0.5) * bucket.seconds() / pixel_);
   for (Column& bar : all) bar.to = std::max(bar.from, bar.to - kGap * pixel_);
   return all;
