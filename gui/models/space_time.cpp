@@ -1,9 +1,9 @@
 #include "models/space_time.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "run/run_file/looks.h"
+#include "view/charts/message_marks.h"
 
 namespace orrery::gui {
 
@@ -23,15 +23,6 @@ bool isMarked(RecordKind kind) {
 }
 
 }  // namespace
-
-int attemptOf(std::string_view details) {
-  constexpr std::string_view kKey = "\"attempt\":";
-  const std::size_t at = details.find(kKey);
-  int attempt = 1;
-  if (at != std::string_view::npos)
-    std::from_chars(details.data() + at + kKey.size(), details.data() + details.size(), attempt);
-  return attempt;
-}
 
 void SpaceTime::setHidden(view::Hidden hidden) {
   hidden_ = std::move(hidden);
@@ -74,7 +65,7 @@ void SpaceTime::add(const Event& event) {
     const MessageLook look = run_file::look_of(event, [this](RecordId id) { return events_.find(id); });
     if (view::hides(hidden_, file_, record.name, look)) return;
     picture_.arrows.push_back({record.id, record.cause, record.peer, record.node, record.as<records::Traffic>().began,
-                               record.time, record.name, look, attemptOf(event.details),
+                               record.time, record.name, look, charts::attempt_of(event.details),
                                record.kind == RecordKind::dropped, run_file::is_refusal(event)});
   } else if (isMarked(record.kind) && record.node != kNoNode) {
     const bool isTimer = record.kind == RecordKind::timer_fired;

@@ -75,7 +75,4 @@ class SpaceTime {
   bool isKnown_ = false;
 };
 
-// 1 for a first attempt and for what is no attempt; `details` as the event that ends the message has them.
-int attemptOf(std::string_view details);
-
 }  // namespace orrery::gui

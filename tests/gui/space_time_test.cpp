@@ -10,6 +10,7 @@
 #include <catch2/catch.hpp>
 
 #include "gui/reference_runs.h"
+#include "view/charts/message_marks.h"
 #include "views/common/glyphs.h"
 
 namespace orrery::gui {
@@ -17,8 +18,8 @@ namespace orrery::gui {
 using namespace orrery::literals;
 
 TEST_CASE("the number of an attempt is read from what its message holds") {
-  CHECK(attemptOf(R"({"operation":7,"attempt":12})") == 12);
-  CHECK(attemptOf("") == 1);
+  CHECK(charts::attempt_of(R"({"operation":7,"attempt":12})") == 12);
+  CHECK(charts::attempt_of("") == 1);
 }
 
 TEST_CASE("every message that was sent or arrived in a stretch is in its picture") {

@@ -6,19 +6,6 @@
 
 namespace orrery::gui {
 
-QColor colorOf(MessageLook message) {
-  const Look& look = Look::instance();
-  switch (message) {
-    case MessageLook::vote:
-    case MessageLook::vote_reply: return look.of(Tone::in_charge);
-    case MessageLook::keep_alive: return look.isDark() ? QColor("#5A636F") : QColor("#B4BAC3");
-    case MessageLook::reply: return look.quietInk();
-    case MessageLook::request:
-    case MessageLook::bulk: return look.of(Tone::serving);
-  }
-  return look.ink();
-}
-
 void drawDiamond(QPainter& painter, const QPointF& at, double size) {
   QPolygonF diamond;
   diamond << at + QPointF(0, -size) << at + QPointF(size, 0) << at + QPointF(0, size) << at + QPointF(-size, 0);
@@ -28,26 +15,6 @@ void drawDiamond(QPainter& painter, const QPointF& at, double size) {
 void drawCross(QPainter& painter, const QPointF& at, double size) {
   painter.drawLine(at + QPointF(-size, -size), at + QPointF(size, size));
   painter.drawLine(at + QPointF(-size, size), at + QPointF(size, -size));
-}
-
-void drawHead(QPainter& painter, MessageLook message, const QPointF& from, const QPointF& tip, double size) {
-  const QPointF way = tip - from;
-  const double length = std::sqrt(way.x() * way.x() + way.y() * way.y());
-  if (length < 0.5) return;
-  const QPointF along = way / length;
-  const QPointF across(-along.y(), along.x());
-  const Look& look = Look::instance();
-  const bool isHollow = message == MessageLook::reply || message == MessageLook::vote_reply;
-  painter.setPen(QPen(colorOf(message), 1.2));
-  painter.setBrush(isHollow ? look.panel() : colorOf(message));
-  if (message == MessageLook::vote || message == MessageLook::vote_reply) {
-    drawDiamond(painter, tip - along * size, size * 0.8);
-    return;
-  }
-  const double long_ = message == MessageLook::keep_alive ? size * 0.7 : size * 1.3;
-  QPolygonF head;
-  head << tip << tip - along * long_ + across * long_ * 0.45 << tip - along * long_ - across * long_ * 0.45;
-  painter.drawPolygon(head);
 }
 
 void drawOutage(QPainter& painter, const QRectF& where, view::Outage::Kind kind) {

@@ -10,8 +10,6 @@
 namespace orrery::gui {
 
 // The head of a message at its arrival, and the pen of its line.
-QColor colorOf(MessageLook message);
-void drawHead(QPainter& painter, MessageLook message, const QPointF& from, const QPointF& tip, double size);
 // Where a message was lost.
 void drawCross(QPainter& painter, const QPointF& at, double size);
 void drawDiamond(QPainter& painter, const QPointF& at, double size);

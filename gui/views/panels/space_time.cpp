@@ -10,8 +10,10 @@
 #include "run/run_file/instances.h"
 #include "run/run_file/looks.h"
 #include "run/state_text.h"
+#include "view/charts/message_marks.h"
 #include "view/run_scenario.h"
 #include "views/common/glyphs.h"
+#include "views/common/shape_painter.h"
 
 namespace orrery::gui {
 
@@ -38,54 +40,30 @@ bool tells(NameId event) {
   return known != nullptr && known->weight == Weight::story;
 }
 
-void drawArrow(QPainter& painter, const Arrow& arrow, QPointF start, QPointF tip, bool isSelected, bool isQuiet) {
-  const double s = Look::instance().scale();
-  QColor color = colorOf(arrow.look);
-  if (isQuiet) color.setAlphaF(0.35F);
-  if (arrow.isLost || arrow.isRefusal) color = Look::instance().of(Tone::failing);
-  const double width = isSelected ? 3 * s : 1;
-  painter.setPen(QPen(isSelected ? Look::instance().ink() : color, width,
-                      arrow.isLost        ? Qt::DashLine
-                      : arrow.attempt > 1 ? Qt::DashDotLine
-                                          : Qt::SolidLine));
-  if (arrow.isLost) {
-    const QPointF lost = start + (tip - start) * 0.6;
-    painter.drawLine(start, lost);
-    painter.setPen(QPen(color, 1.6 * s));
-    drawCross(painter, lost, 4 * s);
-    return;
-  }
-  painter.drawLine(start, tip);
-  if (isQuiet) return;
-  drawHead(painter, arrow.look, start, tip, 6 * s);
-  if (!arrow.isRefusal) return;
-  // A bar above its head, as across the message on the stage.
-  painter.setPen(QPen(color, 2 * s));
-  const QLineF unit = QLineF(tip, start).unitVector();
-  const QPointF back(unit.dx() * s, unit.dy() * s), across(-back.y(), back.x());
-  painter.drawLine(tip + 9 * back - 4 * across, tip + 9 * back + 4 * across);
+charts::MessageMarks marksOf(const Arrow& arrow) {
+  return charts::message_marks({arrow.look, arrow.isLost, arrow.isRefusal, arrow.attempt > 1});
+}
+
+void drawArrow(QPainter& painter, charts::MessageMarks marks, QPointF start, QPointF tip) {
+  const QPointF end = start + (tip - start) * marks.reach;
+  marks.line.points = {{start.x(), start.y()}, {end.x(), end.y()}};
+  const ShapeMapping mapping{[](picture::Point at) { return QPointF(at.x, at.y); }, Look::instance().scale()};
+  paintShapes(painter, {&marks.line, 1}, mapping);
+  if (!marks.end) return;
+  marks.end->points = {marks.line.points.back()};
+  paintShapes(painter, {&*marks.end, 1}, mapping);
 }
 
 // An example of each kind of arrow in view.
 void paintKey(QPainter& painter, QRectF room, const std::vector<Arrow>& arrows) {
-  constexpr const char* kLooks[] = {"request", "response", "vote request", "vote", "heartbeat", "bulk transfer"};
-  std::map<std::size_t, std::pair<const char*, const Arrow*>> examples;
-  for (const Arrow& arrow : arrows) {
-    const auto look = static_cast<std::size_t>(arrow.look);
-    const std::size_t rank = arrow.isLost ? 8 : arrow.isRefusal ? 7 : arrow.attempt > 1 ? 6 : look;
-    examples.try_emplace(rank,
-                         rank == 8   ? "lost"
-                         : rank == 7 ? "rejected or failed"
-                         : rank == 6 ? "retry"
-                                     : kLooks[look],
-                         &arrow);
-  }
+  std::map<std::string_view, const Arrow*> examples;
+  for (const Arrow& arrow : arrows) examples.try_emplace(marksOf(arrow).name, &arrow);
   const double s = Look::instance().scale(), y = room.center().y();
-  for (const auto& [rank, example] : examples) {
-    drawArrow(painter, *example.second, {room.left(), y}, {room.left() + 26 * s, y}, false, false);
+  for (const auto& [name, example] : examples) {
+    drawArrow(painter, marksOf(*example), {room.left(), y}, {room.left() + 24 * s, y});
     painter.setPen(Look::instance().quietInk());
     QRectF used;
-    painter.drawText(room.adjusted(32 * s, 0, 0, 0), Qt::AlignVCenter, QObject::tr(example.first), &used);
+    painter.drawText(room.adjusted(32 * s, 0, 0, 0), Qt::AlignVCenter, qt(name), &used);
     room.setLeft(used.right() + 18 * s);
   }
 }
@@ -277,8 +255,16 @@ void SpaceTimeView::paintArrow(QPainter& painter, const view::TimelineAxis& axis
   const auto from = yOf(arrow.from);
   const auto to = yOf(arrow.to);
   if (!from || !to) return;
-  drawArrow(painter, arrow, {axis.xOf(arrow.sent), *from}, {axis.xOf(arrow.arrives), *to},
-            session().selectedEvent() == arrow.ends, isQuiet);
+  charts::MessageMarks marks = marksOf(arrow);
+  if (session().selectedEvent() == arrow.ends) {
+    marks.line.stroke = {picture::Ink::text};
+    marks.line.stroke_width = 3;
+  } else if (isQuiet) {
+    marks.line.stroke.opacity *= 0.35;
+    marks.line.has_arrow = false;
+    if (!arrow.isLost) marks.end.reset();
+  }
+  drawArrow(painter, std::move(marks), {axis.xOf(arrow.sent), *from}, {axis.xOf(arrow.arrives), *to});
 }
 
 void SpaceTimeView::paintMark(QPainter& painter, const view::TimelineAxis& axis, const EventMark& mark) const {

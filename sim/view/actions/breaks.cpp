@@ -1,6 +1,7 @@
 #include "view/actions/breaks.h"
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 
 #include <fmt/format.h>
@@ -13,6 +14,7 @@
 #include "run/run_file/closing.h"
 #include "scenario/editing/supervised_groups.h"
 #include "scenario/faults/fault_reach.h"
+#include "view/charts/ticks.h"
 
 namespace orrery::view {
 
@@ -100,13 +102,10 @@ Break lastingFor(Break fault, std::optional<Duration> lasts) {
 }
 
 Duration whileOf(Duration run) {
-  constexpr std::int64_t kPart = 5, kTen = 10;
-  const Duration most = run / kPart;
-  Duration found = Duration::nanoseconds(1);
-  for (Duration decade = found; decade <= most; decade = decade * kTen)
-    for (const std::int64_t step : {1, 2, 5})
-      if (decade * step <= most) found = decade * step;
-  return found;
+  const auto most = static_cast<double>((run / 5).nanoseconds());
+  double found = 1;
+  while (charts::round_step(1.5 * found) <= most) found = charts::round_step(1.5 * found);
+  return Duration::nanoseconds(std::llround(found));
 }
 
 std::vector<std::optional<Duration>> durationsAround(Duration usual) {

@@ -9,8 +9,10 @@
 #include "run/run_file/looks.h"
 #include "run/state_text.h"
 #include "view/cards/phrases.h"
+#include "view/charts/message_marks.h"
 #include "view/event_prose.h"
 #include "view/page/event_choice.h"
+#include "view/page/pictures.h"
 
 namespace orrery::page {
 
@@ -76,7 +78,8 @@ class EventWriter {
     return {{"kinds", std::move(kinds_)},
             {"texts", std::move(texts_)},
             {"count", count_},
-            {"passages", passages_of(source_)}};
+            {"passages", passages_of(source_)},
+            {"tickSteps", tick_steps(source_.end - source_.begin)}};
   }
 
  private:
@@ -111,26 +114,30 @@ class EventWriter {
     const Record& record = event.record;
     const bool is_message = record.kind == RecordKind::delivered || record.kind == RecordKind::dropped;
     MessageLook look{};
-    bool refuses = false;
+    bool refuses = false, is_retry = false;
     NameId reason = kNoName;
     if (is_message) {
       std::optional<run_file::Event> cause;
       look = run_file::look_of(event, [&](RecordId id) { return (cause = file_.event(id)) ? &*cause : nullptr; });
       refuses = run_file::is_refusal(event);
+      is_retry = charts::attempt_of(event.details) > 1;
       if (record.kind == RecordKind::dropped) reason = record.as<records::Dropped>().reason;
     }
     const auto [known, is_new] =
-        known_kinds_.try_emplace({record.kind, record.name, look, refuses, reason}, kinds_.size());
+        known_kinds_.try_emplace({record.kind, record.name, look, refuses, is_retry, reason}, kinds_.size());
     if (is_new) {
       const std::string name(record.name == kNoName ? "" : file_.name(record.name));
       Json kind{{"what", record_kind_text(record.kind)}, {"name", name}, {"takesTime", is_traffic(record.kind)}};
       if (record.kind == RecordKind::timer_fired) kind["awaited"] = scene::phrase::timer(name);
       const bool is_lost = record.kind == RecordKind::dropped;
-      if (is_message)
+      if (is_message) {
+        const charts::MessageMarks marks = charts::message_marks({look, is_lost, refuses, is_retry});
         kind["message"] = {{"hidden", view::hides(source_.hidden, file_, record.name, look)},
-                           {"faint", look == MessageLook::keep_alive},
-                           {"bad", refuses || is_lost},
-                           {"lost", is_lost ? file_.name(reason) : ""}};
+                           {"lost", is_lost ? file_.name(reason) : ""},
+                           {"line", Json::parse(style_text(marks.line))},
+                           {"reach", marks.reach}};
+        if (marks.end) kind["message"]["end"] = Json::parse(style_text(*marks.end));
+      }
       kinds_.push_back(std::move(kind));
     }
     return known->second;
@@ -155,7 +162,7 @@ class EventWriter {
   run_file::EventTeller teller_;
   Base64Output out_;
   std::set<RecordId> told_;
-  std::map<std::tuple<RecordKind, NameId, MessageLook, bool, NameId>, std::size_t> known_kinds_;
+  std::map<std::tuple<RecordKind, NameId, MessageLook, bool, bool, NameId>, std::size_t> known_kinds_;
   std::map<std::string, std::size_t> known_texts_;
   Json kinds_ = Json::array({Json{{"what", "omitted"}, {"name", ""}, {"takesTime", false}}}), texts_ = Json::array();
   Instant before_ = source_.begin;

@@ -9,7 +9,7 @@
 
 namespace orrery::page {
 
-// Returns an object with `kinds`, `texts`, `count` and `passages`.
+// Returns an object with `kinds`, `texts`, `count`, `passages` and `tickSteps`.
 Json write_events(const Source& source, const TextOutput& out);
 
 }  // namespace orrery::page

@@ -70,15 +70,6 @@ std::vector<Instant> panel_changes(const Source& source) {
   return changes;
 }
 
-// The page zooms by itself, so it gets the distances between ticks for all its zooms, in nanoseconds.
-std::vector<double> tick_steps(const picture::Viewport& viewport) {
-  constexpr double kTicksMax = 2500;
-  const double length = std::max(1e6, static_cast<double>((viewport.to - viewport.from).nanoseconds()));
-  std::vector<double> steps{charts::round_step(length / kTicksMax)};
-  while (steps.back() < length) steps.push_back(charts::round_step(1.5 * steps.back()));
-  return steps;
-}
-
 }  // namespace
 
 Json panel_json(picture::PanelSource& panel, const PanelLayout& layout, const Sampling& sampling,
@@ -122,7 +113,7 @@ Json panel_json(picture::PanelSource& panel, const PanelLayout& layout, const Sa
   Json json{{"widths", std::move(widths)},
             {"captions", Json::array()},
             {"detailsWidth", layout.viewport.pixels},
-            {"tickSteps", tick_steps(layout.viewport)},
+            {"tickSteps", tick_steps(layout.viewport.to - layout.viewport.from)},
             {"moments", moments.json()}};
   for (const Track& track : captions) json["captions"].push_back(track.json());
   return json;
@@ -139,6 +130,13 @@ Json diagram_frames_json(picture::DiagramSource& diagram, const Sampling& sampli
     return added + shapes.bytes() - before;
   });
   return track.json();
+}
+
+std::vector<double> tick_steps(Duration length) {
+  std::vector<double> steps{1000};
+  while (steps.back() < static_cast<double>(length.nanoseconds()))
+    steps.push_back(charts::round_step(1.5 * steps.back()));
+  return steps;
 }
 
 Json diagrams_json(const Source& source, ShapeTable& shapes) {

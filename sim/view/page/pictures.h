@@ -10,6 +10,9 @@
 
 namespace orrery::page {
 
+// The page zooms by itself, so it gets the distances between ticks for all its zooms: ascending, in nanoseconds.
+std::vector<double> tick_steps(Duration length);
+
 Json diagrams_json(const Source& source, ShapeTable& shapes);
 Json panels_json(const Source& source, ShapeTable& shapes);
 

@@ -52,7 +52,7 @@ std::size_t ShapeTable::add_string(const std::string& text) {
 }
 
 // Members that have their default are left out.
-std::size_t ShapeTable::add_style(const picture::Shape& shape) {
+std::string style_text(const picture::Shape& shape) {
   constexpr std::string_view kForms[] = {"cell", "series", "arc", "marker", "label"};
   constexpr std::string_view kSymbols[] = {"disc", "square", "diamond", "triangle", "cross"};
   const picture::Shape plain;
@@ -77,7 +77,7 @@ std::size_t ShapeTable::add_style(const picture::Shape& shape) {
     text += fmt::format(R"(,"symbol":"{}")", kSymbols[static_cast<std::size_t>(shape.symbol)]);
   if (shape.align != plain.align)
     text += fmt::format(R"(,"align":"{}")", shape.align == picture::Align::left ? "left" : "right");
-  return styles_.add(text + "}");
+  return text + "}";
 }
 
 std::size_t ShapeTable::add_path(const picture::Motion& motion) {
@@ -98,7 +98,7 @@ std::size_t ShapeTable::add_shape(const picture::Shape& shape, Axis axis) {
   }
   if (shape.form == picture::Form::arc)
     coordinates.insert(coordinates.end(), {rounded(shape.from_turn, kTurnSteps), rounded(shape.to_turn, kTurnSteps)});
-  std::string text = fmt::format("[{},[{}]", add_style(shape), fmt::join(coordinates, ","));
+  std::string text = fmt::format("[{},[{}]", styles_.add(style_text(shape)), fmt::join(coordinates, ","));
   std::vector<std::uint64_t> references{add_string(shape.text), add_string(shape.tip),
                                         static_cast<std::uint64_t>(shape.event.value_or(RecordId{})),
                                         shape.subject.node == kNoNode ? 0 : index(shape.subject.node) + 1};

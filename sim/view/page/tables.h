@@ -19,6 +19,8 @@ using Indices = std::vector<std::size_t>;
 // JSON without control characters or a "<", which could end the script element that holds it.
 std::string script_text(const Json& value);
 Json colour_json(const picture::Colour& colour);
+// What a shape looks like, without its points and texts, as a JSON object.
+std::string style_text(const picture::Shape& shape);
 
 // Distinct JSON texts in the order of their first use.
 class TextTable {
@@ -53,7 +55,6 @@ class ShapeTable {
   std::string take_members_text();
 
  private:
-  std::size_t add_style(const picture::Shape& shape);
   std::size_t add_path(const picture::Motion& motion);
   std::size_t add_shape(const picture::Shape& shape, Axis axis);
 

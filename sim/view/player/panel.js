@@ -4,7 +4,7 @@ import { page, shapeListsOf, shapesOf } from "./data.js";
 import { seek } from "./playback.js";
 import { makeShapesClickable } from "./pointing.js";
 import { cellShape, labelShape, lineShape, paintShapes, shapeAt } from "./shapes.js";
-import { clamp, countUpTo, element, make, setText, surface, valueAt } from "./support.js";
+import { clamp, countUpTo, element, make, setText, surface, tickText, valueAt } from "./support.js";
 import { view } from "./view.js";
 
 /** @typedef {import("./types.js").Lane} Lane */
@@ -63,7 +63,7 @@ function drawPanelAxis(shown, times, steps) {
   for (let time = Math.ceil(from / step) * step; time <= from + length; time += step) {
     const align = x(time) < 20 ? "left" : x(time) > width - 20 ? "right" : "center";
     paintShapes(g, [lineShape([[x(time), height - 4], [x(time), height]], colour("quiet")),
-      labelShape([x(time), 7], +(time / 1e9).toPrecision(9) + " s", { textColour: colour("quiet"), align })]);
+      labelShape([x(time), 7], tickText(time), { textColour: colour("quiet"), align })]);
   }
 }
 

@@ -1,11 +1,12 @@
 // The space-time diagram. Its axis follows the pace of playback, so slow motion is wide.
+// The run brings the marks of its messages (sim/view/charts/message_marks.h), and this module places them.
 import { colour, colourOfTone } from "./colours.js";
 import { seek, simulatedAt, watchedAt } from "./playback.js";
 import { cellShape, elided, fontOf, labelShape, lineShape, markerShape, paintShapes } from "./shapes.js";
-import { canvasOf, clamp, pointerOf, seconds, surface } from "./support.js";
+import { canvasOf, clamp, pointerOf, surface, tickText } from "./support.js";
 import { view } from "./view.js";
 
-const NAMES_WIDTH = 100, MOST_LINES = 3000;
+const NAMES_WIDTH = 100, MOST_LINES = 3000, MOST_HEADS = 400, TICK_GAP = 80;
 let shownMs = 7000;
 
 /** @param {number} factor */
@@ -23,18 +24,42 @@ function spaceTimeAxis(width) {
   };
 }
 
-/** @param {number} begin @param {(time: number) => number} x @param {(node: number) => number} y */
+/**
+ * @param {number} begin @param {(time: number) => number} x @param {(node: number) => number} y
+ * @returns {import("./types.js").Shape[]}
+ */
 function messageLines(begin, x, y) {
   const { events, chain } = view, messages = events.inFlight(begin, view.now), every = Math.ceil(messages.length / MOST_LINES);
-  return messages.filter((i, k) => k % every === 0 || chain.includes(i)).map(i => {
-    const { faint, bad, lost } = events.kind(i).message ?? {}, isCause = chain.includes(i);
+  const opacity = Math.min(1, 0.1 + 300 / messages.length);
+  return messages.filter((i, k) => k % every === 0 || chain.includes(i)).flatMap(i => {
+    const { message } = events.kind(i), isCause = chain.includes(i);
+    if (!message) return [];
     const [x0, x1, y0, y1] = [x(events.from[i]), x(events.time[i]), y(events.peer[i]), y(events.node[i])];
-    const until = Math.min(x1, x(view.now)), opacity = faint ? 0.3 : Math.min(0.9, 0.1 + 300 / messages.length);
-    const line = lineShape([[x0, y0], [until, y0 + (y1 - y0) * (x1 > x0 ? (until - x0) / (x1 - x0) : 1)]],
-      isCause ? colour("in-charge") : colour(bad ? "refusing" : "serving", opacity), isCause ? 3 : 1.5, !!lost);
-    line.style.arrow = x1 - x0 > 20 && until === x1;
-    return line;
+    const share = Math.min(message.reach, x1 > x0 ? (x(view.now) - x0) / (x1 - x0) : 1);
+    const hasHead = share === message.reach && (isCause || messages.length <= MOST_HEADS);
+    /** @type {import("./types.js").Point} */
+    const tip = [x0 + share * (x1 - x0), y0 + share * (y1 - y0)];
+    const [ink, index, own] = message.line.stroke ?? colour("quiet");
+    const line = lineShape([[x0, y0], tip], isCause ? colour("text") : [ink, index, own * opacity]);
+    line.style = { ...message.line, stroke: line.style.stroke, width: isCause ? 3 : message.line.width, arrow: hasHead && message.line.arrow };
+    return hasHead && message.end ? [line, { style: message.end, points: [tip] }] : [line];
   });
+}
+
+/**
+ * Round times, each a multiple of the step that suits the pace at its place.
+ * @param {ReturnType<typeof spaceTimeAxis>} axis @param {number} width
+ */
+function spaceTimeTicks({ x, timeAt }, width) {
+  const ticks = [];
+  for (let left = NAMES_WIDTH; left < width - 34; left += TICK_GAP) {
+    const from = timeAt(left), length = TICK_GAP * (timeAt(left + 1) - from);
+    const step = view.run.tickSteps.find(one => one >= length) ?? length, time = Math.ceil(from / step) * step;
+    if (x(time) < left - 1 || x(time) > Math.min(left + 2 * TICK_GAP, width - 34) || time > view.run.end) continue;
+    ticks.push(time);
+    left = x(time);
+  }
+  return ticks;
 }
 
 /** @param {(time: number) => number} x @param {number} width @param {number} height */
@@ -64,9 +89,7 @@ export function drawSpaceTime() {
     ...notes.map(note => markerShape([x(note.time), y(note.node)], 5, { fill: colourOfTone(note.tone) })),
     lineShape([[x(view.now), 2], [x(view.now), height - 16]], colour("text"), 1.5)]);
   g.restore();
-  const ticks = [];
-  for (let at = NAMES_WIDTH + 34; at < width - 34; at += 130) ticks.push(at);
-  const digits = new Set(ticks.map(at => seconds(timeAt(at)))).size < ticks.length ? 6 : 3;
-  paintShapes(g, ticks.map(at => labelShape([at, height - 8], seconds(timeAt(at), digits), { textColour: colour("quiet") })));
+  paintShapes(g, spaceTimeTicks({ x, timeAt }, width).map(time =>
+    labelShape([x(time), height - 8], tickText(time), { textColour: colour("quiet") })));
   canvas.onclick = event => seek(timeAt(pointerOf(event)[0]));
 }

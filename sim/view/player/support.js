@@ -79,6 +79,9 @@ export const clamp = (value, least, most) => Math.max(least, Math.min(value, mos
 export const seconds = (ns, digits = 3) => (ns / 1e9).toFixed(digits) + " s";
 
 /** @param {number} ns */
+export const tickText = ns => +(ns / 1e9).toPrecision(9) + " s";
+
+/** @param {number} ns */
 export function durationText(ns) {
   if (ns < 1e3) return ns + " ns";
   const [unit, name] = ns < 999.5e3 ? [1e3, "us"] : ns < 999.5e6 ? [1e6, "ms"] : [1e9, "s"];

@@ -125,7 +125,7 @@
  * @property {string} name
  * @property {boolean} takesTime
  * @property {string} [awaited] what a timer waits for, in plain words
- * @property {{hidden: boolean, faint: boolean, bad: boolean, lost: string}} [message]
+ * @property {{hidden: boolean, lost: string, line: Style, end?: Style, reach: number}} [message] as charts::MessageMarks
  */
 
 /** @typedef {{at: number, time: number, who: string, node: number, tone: string, text: string}} Note */
@@ -160,6 +160,7 @@
  * @property {{claim: string, figure: string, verdict: string}[]} expectations
  * @property {EventKind[]} kinds
  * @property {string[]} texts
+ * @property {number[]} tickSteps as those of a panel
  * @property {[number, number][]} passages the ranges of positions in which no event is omitted
  * @property {SceneFrames} scene
  * @property {Timeline} timeline
