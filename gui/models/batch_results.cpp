@@ -6,25 +6,13 @@
 
 #include "models/qt_text.h"
 #include "run/fault_names.h"
+#include "study/experiment/report/runs_chart.h"
 #include "study/experiment/report/tuning_charts.h"
 #include "study/experiment/storage/stored_results.h"
 
 namespace orrery::gui {
 
 namespace {
-
-// Both are in the same order of seeds.
-std::vector<experiment::SeedFigure> withMissing(const std::vector<experiment::KeptRun>& runs,
-                                                const std::vector<experiment::SeedFigure>& figures) {
-  std::vector<experiment::SeedFigure> all;
-  all.reserve(runs.size());
-  auto figure = figures.begin();
-  for (const experiment::KeptRun& run : runs) {
-    const bool hasFigure = figure != figures.end() && figure->seed == run.seed;
-    all.push_back(hasFigure ? *figure++ : experiment::SeedFigure{run.seed, kNoValue});
-  }
-  return all;
-}
 
 // "latency during leader-dies..10s" becomes "latency from the crash to 10 s".
 void rewordWindows(experiment::Experiment& experiment) {
@@ -71,11 +59,8 @@ tl::expected<BatchResults, std::string> readResults(const std::filesystem::path&
   for (std::size_t measure = 0; measure < results.runs.size(); ++measure)
     for (experiment::ReportChart& chart : experiment::charts_of(worded, summary, stored->store, measure))
       results.charts[measure].push_back(std::move(chart));
-  for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
-    const std::vector<experiment::KeptRun> runs = stored->store.runs(level, experiment.seeds);
-    for (std::size_t measure = 0; measure < results.runs.size(); ++measure)
-      results.runs[measure].push_back(withMissing(runs, stored->store.figures(level, measure, experiment.seeds)));
-  }
+  for (std::size_t measure = 0; measure < results.runs.size(); ++measure)
+    results.runs[measure] = experiment::stored_runs(experiment, stored->store, measure);
   return results;
 } catch (const SqliteError& error) {
   return tl::unexpected(fmt::format("{}: {}", path.string(), error.what()));

@@ -32,20 +32,23 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Layout, size, scale, gap, structure, focus, f
 namespace orrery::web {
 namespace {
 
+bool report_measuring(double /*share*/) {
+  report_progress(1);
+  return true;
+}
+
 struct Stage {
   explicit Stage(const std::string& path) : run(path) {
-    panels.push_back(charts::charts_panel(run.file, [](double /*share*/) {
-      report_progress(1);
-      return true;
-    }));
+    panels.push_back(charts::charts_panel(run.file, report_measuring));
   }
 
   OpenRun run;
   std::vector<picture::Offered<picture::DiagramSource>> diagrams = picture::diagrams_of(run.file);
-  std::vector<picture::Offered<picture::PanelSource>> panels = picture::panels_of(run.file);
+  std::vector<picture::Offered<picture::PanelSource>> panels = picture::panels_of(run.file);  // the last is "Charts"
   std::vector<scene::Claim> claims;  // of this run, then of the other variants
   std::unique_ptr<OpenRun> compared;
   std::vector<scene::Claim> compared_claims;
+  std::unique_ptr<charts::MetricCharts> compared_charts;  // of both runs; set exactly if `compared` is
 
   // What the page has received. Each frame sends only what is new.
   page::ShapeTable shapes;
@@ -118,7 +121,8 @@ page::Json live_panel_json(picture::PanelSource& panel, const Json& request, Ins
   constexpr std::size_t kEventsPerRead = 20'000;
   Stage& shown = stage();
   while (panel.read(kEventsPerRead)) report_progress(1);
-  picture::Viewport viewport{shown.run.source.begin, shown.run.source.end, request.at("width"), 300};
+  picture::Viewport viewport{shown.run.source.begin, shown.run.source.end, request.at("width"),
+                             request.contains("compares") ? 120.0 : 300.0};
   page::PanelLayout layout{viewport};
   viewport.pixels *= request.at("zoom").get<double>();
   const bool is_new = std::exchange(shown.sent_panel, request) != request;
@@ -218,9 +222,13 @@ Json on_frame(const Json& request) {
     diagram.source->refresh();
     json["diagram"] = page::diagram_frames_json(*diagram.source, {frame.time, frame.time}, frame_at, shown.shapes);
   }
-  for (const auto& panel : shown.panels)
-    if (request.contains("panel") && request["panel"].at("id") == panel.id)
-      json["panel"] = live_panel_json(*panel.source, request["panel"], frame.time, frame_at);
+  for (const auto& panel : shown.panels) {
+    if (!request.contains("panel") || request["panel"].at("id") != panel.id) continue;
+    const bool has_both = compares && &panel == &shown.panels.back();
+    Json asked = request["panel"];
+    if (has_both) asked["compares"] = true;
+    json["panel"] = live_panel_json(has_both ? *shown.compared_charts : *panel.source, asked, frame.time, frame_at);
+  }
   if (shown.run.followed != nullptr && request.contains("chart"))
     json["chart"] = chart_json(shown.run.followed->chart(), request["chart"], frame.time);
   shown.sent_bytes += shown.shapes.bytes();
@@ -239,6 +247,9 @@ Json on_compare(const Json& request) {
   Stage& shown = stage();
   if (shown.compared) std::filesystem::remove(shown.compared->file.path());
   shown.compared = std::make_unique<OpenRun>(request.at("trace"));
+  shown.compared_charts =
+      std::make_unique<charts::MetricCharts>(shown.run.file, shown.compared->file.path(), report_measuring);
+  shown.sent_panel = nullptr;
   if (!shown.claims.empty()) {
     shown.compared_claims = {shown.claims.front()};
     shown.compared_claims.front().name = request.value("shownName", "This run");

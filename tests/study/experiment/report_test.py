@@ -57,6 +57,14 @@ class Conclusions(ReportTest):
         self.assertIn(f"{missing} of 20 runs with 0.3/s", answer)
         self.assertEqual(self.column("summary.csv", "missing"), ["0", str(missing)])
 
+    def test_the_report_draws_each_run_and_samples_a_large_batch(self) -> None:
+        for seeds, drawn in ((3, range(3, 4)), (230, range(200, 230))):
+            self.batch("--set", "run_for=200ms", "--vary", "system.server.workers=1,2", "--measure",
+                       "operations of user", seeds=f"1..{seeds}")
+            report = self.read("r/report.html").decode()
+            self.assertIn(len(re.findall(r"<title>[^<]*2, seed \d+: \d+</title>", report)), drawn)
+            self.assertEqual("Only the first 200 seeds" in report, seeds > 200)
+
     def test_a_difference_of_percentages_is_in_points(self):
         answer = self.answer("--vary", f"{TIMEOUT}=20ms,5ms", "--measure", "success_rate of user", seeds="1..6")
         first, second = map(float, self.column("summary.csv", "mean"))

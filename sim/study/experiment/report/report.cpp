@@ -15,6 +15,7 @@
 #include "study/experiment/report/hdr_percentiles.h"
 #include "study/experiment/report/report_charts.h"
 #include "study/experiment/report/report_csv.h"
+#include "study/experiment/report/runs_chart.h"
 #include "study/experiment/report/tuning_charts.h"
 #include "study/experiment/tuning/tuning_text.h"
 #include "view/charts/svg.h"
@@ -38,6 +39,7 @@ h1 { font-size:28px; line-height:1.25; margin:0 0 4px; font-weight:600; }
 h2 { font-size:19px; margin:44px 0 4px; font-weight:600; } h2::first-letter { text-transform:uppercase; }
 p { margin:8px 0; } .quiet, figcaption, th { color:var(--quiet); } .lead { font-size:18px; line-height:1.45; margin:18px 0 10px; }
 figure, main > table, details, pre { background:var(--panel); border:1px solid var(--line); border-radius:12px; box-sizing:border-box; margin:14px 0; padding:10px 18px; }
+details figure { border:0; margin:0; padding:0; }
 figure svg { display:block; width:100%; height:auto; }
 figcaption { font-size:13px; margin:4px 0; }
 table { border-spacing:0; width:100%; font-size:13.5px; font-variant-numeric:tabular-nums; }
@@ -232,7 +234,30 @@ std::optional<Experiment> with_numbered_finalists(const Experiment& experiment, 
   return numbered;
 }
 
-std::string measure_sections(const Experiment& experiment, const Summary& summary,
+// A large batch shows only its first seeds and its outliers, so that the file stays small.
+std::string runs_figure(const Experiment& experiment, const Summary& summary, const Store& store, std::size_t measure) {
+  constexpr std::size_t kDots = 400, kSeedsMin = 5;
+  const std::size_t seeds = std::max(kSeedsMin, kDots / experiment.levels.size());
+  std::vector<std::vector<SeedFigure>> runs = stored_runs(experiment, store, measure);
+  std::size_t omitted = 0;
+  for (std::size_t level = 0; level < runs.size(); ++level) {
+    if (runs[level].size() <= seeds) continue;
+    const std::uint64_t last = runs[level][seeds - 1].seed;
+    const std::vector<Outlier>& outliers = summary.figures[measure][level].outliers;
+    omitted += std::erase_if(runs[level], [&](const SeedFigure& run) {
+      return run.seed > last && std::ranges::find(outliers, run.seed, &Outlier::seed) == outliers.end();
+    });
+  }
+  RunsChart chart(experiment.measures[measure].unit, runs_rows(experiment, summary, measure, runs));
+  const std::string sample =
+      omitted == 0 ? "" : fmt::format(" Only the first {} seeds and the outliers are drawn; a mean is of all runs.", seeds);
+  return folded("Each run as a point",
+                fmt::format("<figure>{}<figcaption>Point at a run for its seed. Rings mark outliers; a bar is the "
+                            "mean's 95% confidence interval.{}</figcaption></figure>",
+                            chart_svg(chart.draw_whole()), sample));
+}
+
+std::string measure_sections(const Experiment& experiment, const Summary& summary, const Store& store,
                              const std::vector<std::vector<ReportChart>>& charts, std::size_t figure) {
   const bool has_target = !experiment.target.empty();
   const std::size_t lead = concluded_measures(experiment, summary).front();
@@ -246,6 +271,7 @@ std::string measure_sections(const Experiment& experiment, const Summary& summar
       html += paragraph(answer_text(experiment, summary, measure));
     const std::string left_out = left_out_text(experiment, summary, measure);
     for (const ReportChart& chart : charts[measure]) html += figure_html(chart, ++figure, left_out);
+    html += runs_figure(experiment, summary, store, measure);
     html += foldable_table("The gaps between the designs", gap_table(experiment, summary, measure));
     html += foldable_table("Factors and interactions", term_table(experiment, summary, measure));
     html += foldable_table("Main effects", effect_table(experiment, summary, measure));
@@ -258,7 +284,7 @@ std::string measure_sections(const Experiment& experiment, const Summary& summar
 
 // `labelled` is the experiment with the level names that the charts use.
 std::string page(const fs::path& folder, const Experiment& experiment, const Experiment& labelled,
-                 const Summary& summary, const std::vector<std::vector<ReportChart>>& charts,
+                 const Summary& summary, const Store& store, const std::vector<std::vector<ReportChart>>& charts,
                  const std::string& command) {
   std::string html = fmt::format(
       "<!DOCTYPE html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" "
@@ -280,7 +306,7 @@ std::string page(const fs::path& folder, const Experiment& experiment, const Exp
                     summary.verdicts.all_pass() ? " class=\"quiet\"" : " class=\"off\"");
   html += paragraph(experiment.story);
   for (const std::string& note : experiment.notes) html += paragraph("Note: " + note + ".", " class=\"quiet\"");
-  const std::string measures = measure_sections(labelled, summary, charts, figure);
+  const std::string measures = measure_sections(labelled, summary, store, charts, figure);
   const std::string published = published_section(experiment, summary);
   html += missed.empty() ? measures + published : published + measures;
   html += findings_section(experiment, summary);
@@ -324,7 +350,7 @@ tl::expected<void, std::string> write_report(const fs::path& folder, const Exper
   for (std::size_t measure = 0; measure < experiment.scalar_measures(); ++measure)
     for (const ReportChart& chart : charts.emplace_back(charts_of(labelled, summary, store, measure)))
       files.add(fmt::format("figure-{}.svg", ++figure), chart_svg(chart.diagram));
-  files.add(kReportFile, page(folder, experiment, labelled, summary, charts, command));
+  files.add(kReportFile, page(folder, experiment, labelled, summary, store, charts, command));
   add_csv_files(files, experiment, summary, store);
   std::size_t histogram = 0;
   for (const auto& [measure, levels] : summary.histograms) {

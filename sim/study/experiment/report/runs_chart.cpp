@@ -50,6 +50,20 @@ std::string without_baseline(const std::string& text) {
 
 }  // namespace
 
+std::vector<std::vector<SeedFigure>> stored_runs(const Experiment& experiment, const Store& store,
+                                                 std::size_t measure) {
+  std::vector<std::vector<SeedFigure>> all(experiment.levels.size());
+  for (std::size_t level = 0; level < all.size(); ++level) {
+    // The runs and their figures are in the same order of seeds.
+    const std::vector<SeedFigure> figures = store.figures(level, measure, experiment.seeds);
+    auto figure = figures.begin();
+    for (const KeptRun& run : store.runs(level, experiment.seeds))
+      all[level].push_back(figure != figures.end() && figure->seed == run.seed ? *figure++
+                                                                               : SeedFigure{run.seed, std::nan("")});
+  }
+  return all;
+}
+
 std::vector<RunsRow> runs_rows(const Experiment& experiment, const std::optional<Summary>& summary, std::size_t measure,
                                const std::vector<std::vector<SeedFigure>>& runs) {
   ORRERY_CHECK(runs.size() == experiment.levels.size(), "the runs of each level");
@@ -143,7 +157,13 @@ void RunsChart::add_runs(charts::Shapes& shapes, std::size_t level) const {
   using namespace charts;
   const RunsRow& row = rows_[level];
   const Colour colour = stroke_of(level).colour, pale{colour.ink, colour.index, row.runs.size() > 200 ? 0.35 : 0.85};
-  for (const SeedFigure& run : row.runs) shapes.push_back(run_disc(place_of({level, run}), kRunRadius, pale));
+  for (const SeedFigure& run : row.runs) {
+    Shape disc = run_disc(place_of({level, run}), kRunRadius, pale);
+    if (has_tips_)
+      add_part(shapes, "run", {std::move(disc)}, tip_of({level, run}));
+    else
+      shapes.push_back(std::move(disc));
+  }
   if (!row.figures) return;
   const LevelFigures& figures = *row.figures;
   for (const Outlier& far : figures.outliers)
@@ -183,6 +203,14 @@ charts::Shapes RunsChart::draw(double top, double bottom, const std::optional<Ru
   for (const Tick& tick : ticks)
     shapes.push_back(label({x_of(tick.value), bottom - 14}, tick.text, Align::centre, Ink::quiet));
   return shapes;
+}
+
+charts::Diagram RunsChart::draw_whole() {
+  constexpr double kPlotAndGaps = 420;
+  const double height = std::max(height_min(), std::min(400.0, 70.0 * static_cast<double>(rows_.size())));
+  resize(std::max(charts::kChartWidth, std::min(names_width_, 240.0) + texts_width_ + kPlotAndGaps), height);
+  has_tips_ = true;
+  return {width_, height, draw(0, height, std::nullopt), summary()};
 }
 
 std::string RunsChart::summary() const {

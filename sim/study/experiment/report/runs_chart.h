@@ -25,6 +25,8 @@ struct RunsRow {
   std::vector<PublishedValue> published = {};
 };
 
+// The measure's figure in each stored run, by level.
+std::vector<std::vector<SeedFigure>> stored_runs(const Experiment& experiment, const Store& store, std::size_t measure);
 // `runs` has the measure's figures by level. There is no summary while the batch runs.
 std::vector<RunsRow> runs_rows(const Experiment& experiment, const std::optional<Summary>& summary, std::size_t measure,
                                const std::vector<std::vector<SeedFigure>>& runs);
@@ -46,6 +48,8 @@ class RunsChart {
   void resize(double width, double height);
   // The rows between the two heights, and the axis at `bottom`, so that it stays while many rows scroll.
   charts::Shapes draw(double top, double bottom, const std::optional<RunDot>& pointed) const;
+  // All rows in the size that they need, with a tooltip on each run.
+  charts::Diagram draw_whole();
   std::string summary() const;
 
   charts::Point place_of(const RunDot& dot) const;
@@ -68,7 +72,8 @@ class RunsChart {
   // The columns between the plot and the texts: whether some figure is infinite, and whether some is NaN.
   bool has_never_ = false, has_missing_ = false;
   double names_width_ = 60, texts_width_ = 90;  // no name or text of rows_ is wider
-  double width_ = 0, row_height_ = 1;           // row_height_ > 0
+  bool has_tips_ = false;
+  double width_ = 0, row_height_ = 1;  // row_height_ > 0
 };
 
 }  // namespace orrery::experiment
