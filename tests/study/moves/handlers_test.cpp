@@ -1,6 +1,7 @@
 // Edits of services that have `handles`, as an imported draft has. The loader and real runs judge them.
 #include <catch2/catch.hpp>
 
+#include "patterns/registry.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/document/yaml_nodes.h"
