@@ -102,8 +102,10 @@ export class Visitor {
     return this.page.evaluate(query => [...document.querySelectorAll(query)].filter(one => one.checkVisibility()).map(one => one.innerText).join("\n"), selector);
   }
 
+  /** A command can stay unanswered while the page navigates, so a late one is sent once more. */
   sees(selector, pattern) {
-    return this.until(`${pattern} in ${selector}`, async () => (await this.text(selector)).match(pattern));
+    const read = async () => await Promise.race([this.text(selector), sleep(10000, null, { ref: false })]) ?? this.text(selector);
+    return this.until(`${pattern} in ${selector}`, async () => (await read()).match(pattern));
   }
 
   /** Empty unless a verdict is visible. Both are read at once, because a new run can replace them at any moment. */
